@@ -221,6 +221,7 @@ x-accounts-settings: &accounts-settings
   SIGN_UP: ${SIGN_UP:-true}
   MAIL_SERVER: ${MAIL_SERVER:-show}
   MAIL_SENDER:
+  BRAND_NAME:
   PUBLIC_URL: ${PUBLIC_URL:-http://localhost:8000}
   SESSION_HOURS:
   ADDRESS_WAIT_MINUTES: ${ADDRESS_WAIT_MINUTES:-1}

@@ -5,7 +5,7 @@
 
   <groupId>io.unidatum.exchange</groupId>
   <artifactId>exchange-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>exchange</name>
   <description>An open, fault-tolerant spot cryptocurrency exchange on Aeron Cluster</description>

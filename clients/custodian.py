@@ -1,6 +1,7 @@
 """Your own custody, such as a bank, as the exchange's books see it.
 
-Pays what waits, for ever: replace pay(). To report a deposit: python3 custodian.py ID ACCOUNT ASSET AMOUNT
+Pays what waits, for ever: replace pay() and is_paid().
+To report a deposit: python3 custodian.py ID ACCOUNT ASSET AMOUNT
 """
 
 import hashlib
@@ -10,6 +11,7 @@ import os
 import sys
 import time
 import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -36,19 +38,40 @@ def pay(withdrawal: dict[str, str]) -> str | None:
     return None
 
 
+def is_paid(withdrawal: dict[str, str]) -> bool | None:
+    """Looks a cancelled withdrawal up at the bank. None leaves it open, as when a payment is under way."""
+    print(f"withdrawal {withdrawal['withdrawal_id']} is cancelled: was it paid?", flush=True)
+    return None
+
+
+def listed(resource: str) -> Iterator[dict[str, str]]:
+    """Yields the withdrawals of a list. Each page is read just before its turn, so that it is fresh."""
+    after = "0"
+    while page := ask("GET", f"/custodian/{resource}?after={after}")["withdrawals"]:
+        yield from page
+        after = page[-1]["withdrawal_id"]
+
+
+def report(withdrawal: dict[str, str], why_unpaid: str | None) -> None:
+    """A report that fails must not hold up the others. Its withdrawal is listed again."""
+    ended = {"status": "failed", "reason": why_unpaid} if why_unpaid else {"status": "completed"}
+    try:
+        ask("POST", f"/custodian/withdrawals/{withdrawal['withdrawal_id']}", ended)
+    except OSError as failure:
+        print(f"withdrawal {withdrawal['withdrawal_id']} is not reported: {failure}", file=sys.stderr)
+
+
 if len(sys.argv) > 1:
     deposit = dict(zip(("id", "account", "asset", "amount"), sys.argv[1:], strict=True))
     print(ask("POST", "/custodian/deposits", deposit))
     sys.exit()
-after = "0"
 while True:
     try:
-        page = ask("GET", f"/custodian/withdrawals?after={after}")["withdrawals"]
-        after = after if page else "0"  # One whose report fails has its turn again after the others.
-        for each in page:
-            after, why = each["withdrawal_id"], pay(each)
-            ended = {"status": "failed", "reason": why} if why else {"status": "completed"}
-            ask("POST", f"/custodian/withdrawals/{after}", ended)
+        for each in listed("withdrawals"):
+            report(each, pay(each))
+        for each in listed("cancels"):
+            if (paid := is_paid(each)) is not None:
+                report(each, None if paid else "cancelled")
     except OSError as failure:
         print(f"the exchange does not answer, trying again: {failure}", file=sys.stderr)
     time.sleep(2)

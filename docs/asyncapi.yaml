@@ -569,3 +569,6 @@ components:
             message: {type: string}
             retry_after: {type: integer, description: "Seconds"}
             client_order_id: {type: string}
+            cancelled_orders: {type: integer, format: int64, description: "With spared_orders: the older orders that cancel_all has ended"}
+            spared_orders: {type: integer, format: int64, description: "With STALE_TIMESTAMP: the orders that a late cancel_all has left open"}
+            sequence: {type: integer, format: int64, description: "With spared_orders: the sequence of cancel_all"}

@@ -178,7 +178,7 @@ paths:
         - {name: client_order_id, in: query, schema: {type: string}, description: "Cancel only the order to which you gave this id"}
         - {name: symbol, in: query, schema: {type: string}, description: "Only in this market, such as DEC/USD"}
         - {name: side, in: query, schema: {$ref: "#/components/schemas/Side"}, description: "Only buy orders, or only sell orders"}
-        - {name: all, in: query, schema: {type: boolean}, description: "Set it to true to cancel in all markets, without symbol or side"}
+        - {name: all, in: query, schema: {type: boolean}, description: "Set it to true to cancel without symbol or side. If you give either, it still applies"}
         - {$ref: "#/components/parameters/idempotencyKey"}
         - {$ref: "#/components/parameters/subAccount"}
         - {$ref: "#/components/parameters/firm"}
@@ -257,7 +257,7 @@ paths:
                 client_order_id: {type: string, maxLength: 36, description: "Your own id for the limit order: printable ASCII, unique among your open orders"}
                 stop_client_order_id: {type: string, maxLength: 36, description: "Your own id for an OCO's stop order"}
                 reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
-                persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+                persistent: {type: boolean, description: "The stop stays open if you cancel its take profit. Only for stops"}
                 keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
       responses:
         "201": {$ref: "#/components/responses/OrderPair"}
@@ -744,7 +744,7 @@ paths:
                 asset: {type: string, description: "The asset, such as DEC"}
                 amount: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "How much of the asset arrives at the address; the fee is charged on top"}
                 address: {type: string, description: "The recipient's address on the network, or a bank account such as an IBAN; a payment cannot be reversed"}
-                beneficiary: {type: string, description: "The holder of the bank account, in up to 280 bytes of UTF-8"}
+                beneficiary: {type: string, description: "The holder of the bank account, in up to 280 bytes of UTF-8. Without an IBAN it ends with the bank's code, as in 'Ann Lee, sort code 20-00-00'; the other labels are routing number, BIC and bank code"}
                 network: {type: string, description: "Needed only for an asset that has several; GET /api/v1/market/assets names them"}
                 max_fee: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Reject the withdrawal if its fee, in the same asset, is above this"}
                 code: {type: string, x-session-only: true, description: "For a browser session with a second factor: a code of the authenticator app, or a recovery code"}
@@ -757,6 +757,32 @@ paths:
       tags: [Funds]
       parameters: [{$ref: "#/components/parameters/id"}, {$ref: "#/components/parameters/minSequence"}]
       responses: {"200": {$ref: "#/components/responses/Withdrawal"}, default: {$ref: "#/components/responses/Error"}}
+    delete:
+      summary: Cancel a withdrawal
+      description: >-
+        Asks the withdrawal's payer to refund it. It needs the permission `withdraw`, works while the account is blocked,
+        and is safe to repeat. The withdrawal is cancelled only once its `status` is `failed`. One that is still `pending`
+        can yet complete, if a bank or custodian has already paid it. One that is signed, sent or completed is
+        `WITHDRAWAL_NOT_CANCELLABLE`.
+      operationId: cancelWithdrawal
+      tags: [Funds]
+      x-repeatable: true
+      parameters: [{$ref: "#/components/parameters/id"}]
+      responses:
+        "200": {description: "The withdrawal has failed, and its amount and fee are available again", content: {application/json: {schema: {$ref: "#/components/schemas/Withdrawal"}}}}
+        "202": {description: "The cancel is recorded, and the withdrawal is pending until its payer decides", content: {application/json: {schema: {$ref: "#/components/schemas/Withdrawal"}}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/account/withdrawal-limit:
+    get:
+      summary: Get what remains of today's withdrawal limit for an asset
+      operationId: getWithdrawalLimit
+      tags: [Funds]
+      parameters:
+        - {name: asset, in: query, required: true, schema: {type: string}, description: "The asset, such as USD"}
+        - {$ref: "#/components/parameters/minSequence"}
+      responses:
+        "200": {description: "The limit and its use", content: {application/json: {schema: {$ref: "#/components/schemas/WithdrawalLimit"}}}}
+        default: {$ref: "#/components/responses/Error"}
   /api/v1/account/deposits:
     get:
       summary: List deposits, newest first
@@ -780,7 +806,7 @@ paths:
       responses: {"200": {$ref: "#/components/responses/DepositAddress"}, default: {$ref: "#/components/responses/Error"}}
   /api/v1/account/deposit-instructions:
     get:
-      summary: Get the bank details and the account's reference for depositing an asset that has no network
+      summary: Get the bank details and the account's reference for depositing an asset by bank transfer
       operationId: getDepositInstructions
       tags: [Funds]
       parameters:
@@ -1112,7 +1138,7 @@ paths:
       responses: {"200": {$ref: "#/components/responses/AuthenticatorSecret"}, default: {$ref: "#/components/responses/Error"}}
     put:
       tags: [People]
-      summary: Turn the authenticator app on with its first code, or off without a code
+      summary: Turn the authenticator app on or replace it with its first code, or turn it off without a code
       operationId: changeSecondFactor
       security: [{session: [], sessionAccount: []}]
       requestBody:
@@ -1265,7 +1291,7 @@ paths:
                 label: {type: string}
                 asset: {type: string}
                 address: {type: string}
-                beneficiary: {type: string, description: "The holder of a bank account"}
+                beneficiary: {type: string, description: "The holder of a bank account and, without an IBAN, the bank's code, as in a withdrawal"}
                 code: {type: string}
                 passkey: {$ref: "#/components/schemas/Credential"}
       responses: {"200": {$ref: "#/components/responses/Told"}, default: {$ref: "#/components/responses/Error"}}
@@ -1297,7 +1323,7 @@ paths:
   /api/v1/people/stop:
     post:
       tags: [People]
-      summary: Undo a change with the token from its e-mail; this also ends all sessions and API keys
+      summary: Undo a change with the token from its e-mail; this also removes the password, and ends all sessions and API keys
       operationId: stopByEmail
       security: []
       requestBody:
@@ -1333,7 +1359,7 @@ components:
     minSequence: {name: min_sequence, in: query, schema: {type: integer, format: int64}, description: Wait until the gateway has processed this event}
     subAccount: {name: sub_account, in: query, schema: {type: string}, description: "For a master account: do this for the sub-account with this id"}
     firm: {name: firm, in: query, schema: {type: boolean}, description: "For a master account: include all sub-accounts. Lists then name each entry's account"}
-    idempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, maxLength: 64}, description: "A repeated request with the same key is executed only once if it reaches the exchange within 25 s. Send it within 14 s to allow for delays"}
+    idempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, maxLength: 64}, description: "A withdrawal or transfer is executed only once under its key, whenever it is repeated. Any other request is executed only once if its repetition reaches the exchange within 25 s. Send it within 14 s to allow for delays"}
     connection: {name: X-Connection-Id, in: header, schema: {type: string}, description: Cancel the order when this logical connection is lost}
 
   responses:
@@ -1366,7 +1392,7 @@ components:
     Profile: {description: "The person's profile, with all sessions and API keys", content: {application/json: {schema: {$ref: "#/components/schemas/Profile"}}}}
     MadeKey: {description: "The new key; its secret cannot be retrieved later", content: {application/json: {schema: {$ref: "#/components/schemas/MadeKey"}}}}
     AuthenticatorSecret: {description: "The secret to add to the authenticator app", content: {application/json: {schema: {$ref: "#/components/schemas/AuthenticatorSecret"}}}}
-    RecoveryCodes: {description: "New recovery codes, if any; each works once in place of a lost device", content: {application/json: {schema: {$ref: "#/components/schemas/RecoveryCodes"}}}}
+    RecoveryCodes: {description: "New recovery codes, if any; each works once in place of a lost device. For 10 minutes, the same request from the same session gets the same codes", content: {application/json: {schema: {$ref: "#/components/schemas/RecoveryCodes"}}}}
     PasskeyOptions: {description: "Options in the JSON format that PublicKeyCredential parses", content: {application/json: {schema: {$ref: "#/components/schemas/PasskeyOptions"}}}}
     AddressBook: {description: "The address book", content: {application/json: {schema: {$ref: "#/components/schemas/AddressBook"}}}}
     Told: {description: "Done; the account's owner gets an e-mail", content: {application/json: {schema: {$ref: "#/components/schemas/Invitation"}}}}
@@ -1423,6 +1449,15 @@ components:
         account: {type: string}
         second_factor: {type: boolean, description: Whether there is an authenticator app or a passkey}
         authenticator_app: {type: boolean}
+        pending_emails:
+          type: array
+          description: Changes of the e-mail address that have not yet taken effect
+          items:
+            type: object
+            required: [email, link_at]
+            properties:
+              email: {type: string}
+              link_at: {type: string, format: date-time, nullable: true, description: When this address gets its link; null once the link has been sent}
         passkeys:
           type: array
           items:
@@ -1493,6 +1528,11 @@ components:
               address: {type: string}
               beneficiary: {type: string}
               good_from: {type: string, format: date-time}
+              problem:
+                type: object
+                description: "Why the entry cannot be paid, such as a missing bank code. Remove it and add it again"
+                required: [code, message]
+                properties: {code: {type: string}, message: {type: string}}
     RecoveryCodes:
       type: object
       properties:
@@ -1524,7 +1564,7 @@ components:
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
         client_order_id: {type: string, maxLength: 36, description: "Your own id for the order: printable ASCII, unique among your open orders"}
         reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
-        persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+        persistent: {type: boolean, description: "The stop stays open if you cancel its take profit. Only for stops"}
         keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
         take_profit: {$ref: "#/components/schemas/Exit"}
         stop_loss: {$ref: "#/components/schemas/Exit"}
@@ -1540,8 +1580,8 @@ components:
         stop_price: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "The exit triggers when the last trade price reaches this price, in the quote asset"}
         client_order_id: {type: string, maxLength: 36, description: "Your own id for the exit"}
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
-        persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
-        keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
+        persistent: {type: boolean, description: "The stop stays open if you cancel its take profit. Only for stops"}
+        keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open. The default is true for a stop_loss"}
     Amendment:
       type: object
       properties:
@@ -1566,11 +1606,11 @@ components:
         post_only: {type: boolean}
         reduce_only: {type: boolean}
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
-        stop_price: {type: string}
+        stop_price: {type: string, description: "The trigger price. A trailing stop has its current one, or its last one once it is triggered or closed. A move of the trigger changes neither sequence nor updated_at"}
         display_quantity: {type: string}
         quote_amount: {type: string}
-        trailing_offset: {type: string}
-        trailing_bps: {type: string}
+        trailing_offset: {type: string, description: "A trailing stop's distance as a price difference, if it was placed with one"}
+        trailing_bps: {type: string, description: "A trailing stop's distance in basis points, if it was placed with one"}
         expire_time: {type: string, format: date-time}
         linked_order_id: {type: string, description: The other leg of an OCO}
         list_id: {type: string, description: The id of the first order of the list that it was placed in}
@@ -1662,6 +1702,11 @@ components:
         kind: {type: string, enum: [trade, fee, deposit, adjustment, withdrawal, transfer], description: A fee above 0 is a rebate}
         account: {type: string, description: Only with firm=true}
         counter_account: {type: string, description: The other account of a transfer}
+        counter_account_name: {type: string, description: "The name of that account, if it is one of your sub-accounts"}
+        address: {type: string, description: "Where a withdrawal went; also on the entry of its fee"}
+        beneficiary: {type: string, description: "The holder of the bank account that a withdrawal went to"}
+        network: {type: string, description: "The network of a deposit or a withdrawal"}
+        transaction_id: {type: string, description: "The transaction of a deposit on that network"}
         transfer_id: {type: string}
         trade_id: {type: string}
         deposit_id: {type: string}
@@ -1720,10 +1765,10 @@ components:
         ask_quantity: {type: string, nullable: true}
         last_price: {type: string, nullable: true}
         last_quantity: {type: string, nullable: true}
-        open_24h: {type: string, nullable: true}
-        high_24h: {type: string, nullable: true}
-        low_24h: {type: string, nullable: true}
-        change_24h: {type: string, nullable: true}
+        open_24h: {type: string, nullable: true, description: "The last price before the 24 hours, or else the first price in them. Null until the market's first trade"}
+        high_24h: {type: string, nullable: true, description: Includes open_24h}
+        low_24h: {type: string, nullable: true, description: Includes open_24h}
+        change_24h: {type: string, nullable: true, description: last_price minus open_24h}
         volume_24h: {type: string}
         quote_volume_24h: {type: string}
         trades_24h: {type: integer, format: int64}
@@ -1842,7 +1887,7 @@ components:
         self_trade_prevention: {$ref: "#/components/schemas/SelfTradePrevention"}
         stop_client_order_id: {type: string, maxLength: 36, description: "Your own id for an OCO's stop order"}
         reject_if_triggered: {type: boolean, description: "WOULD_TRIGGER instead of triggering at once if the last price has reached stop_price"}
-        persistent: {type: boolean, description: "Recommended for a stop that protects a holding: it stays open until it is filled, shrinks as its take profit fills, and outlasts a cancel of the take profit. Only for stops"}
+        persistent: {type: boolean, description: "The stop stays open if you cancel its take profit. Only for stops"}
         keep_on_disconnect: {type: boolean, description: "Cancel-on-disconnect leaves the order open"}
     OrderPair:
       type: object
@@ -1880,7 +1925,6 @@ components:
       properties:
         account: {type: string}
         cancelled_orders: {type: integer, format: int64}
-        spared_orders: {type: integer, format: int64, description: "Present if the request has left orders open, because they were accepted more than 40 s after its time. It counts up to 100 of them for each account"}
         sequence: {type: integer, format: int64}
     Quotes:
       type: object
@@ -2228,6 +2272,8 @@ components:
         beneficiary: {type: string, description: "The holder of the bank account, if the request named one"}
         reference: {type: string, description: "The payment's reference, if an operator has paid it"}
         status: {type: string, enum: [pending, sent, completed, failed]}
+        cancel_requested: {type: boolean, description: "True while a cancel waits for the payer's decision; otherwise absent"}
+        signed: {type: boolean, description: "True if the payment of a pending withdrawal is signed, so that it cannot be cancelled; otherwise absent"}
         network: {type: string, nullable: true, description: "On which it is paid; its chain if the gateway does not know the name; null if it has none, or that cannot be told"}
         transaction_id: {type: string, nullable: true}
         transaction_url: {type: string, description: "Where its network's explorer shows it, if the operator has named one"}
@@ -2262,6 +2308,16 @@ components:
         credited_at: {type: string, format: date-time, nullable: true}
         sequence: {type: integer, format: int64, description: "Event that credited the deposit; 0 until then"}
         reason: {type: string, description: Why it cannot be credited}
+    WithdrawalLimit:
+      type: object
+      required: [account, asset, daily_limit, used, remaining, resets_at]
+      properties:
+        account: {type: string}
+        asset: {type: string}
+        daily_limit: {type: string, nullable: true, description: "Per UTC day; null means no limit"}
+        used: {type: string, description: "The sum of today's withdrawals, without fees and without those that failed"}
+        remaining: {type: string, nullable: true, description: "Null if there is no limit"}
+        resets_at: {type: string, format: date-time, description: "The next midnight in UTC"}
     DepositInstructions:
       type: object
       required: [account, asset, instructions, reference]
@@ -2515,4 +2571,7 @@ components:
             message: {type: string}
             request_id: {type: string}
             client_order_id: {type: string, description: Use it to look the order up if the outcome is in doubt}
+            cancelled_orders: {type: integer, format: int64, description: "With spared_orders: the older orders that the mass cancel has ended"}
+            spared_orders: {type: integer, format: int64, description: "With STALE_TIMESTAMP: the orders that a mass cancel has left open, because they were accepted more than 40 s after its time. It counts up to 100 of them for each account"}
+            sequence: {type: integer, format: int64, description: "With spared_orders: the mass cancel's sequence"}
             documentation: {type: string, description: Path of the page that explains the codes}

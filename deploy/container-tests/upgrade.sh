@@ -2,8 +2,8 @@
 # The steps 'upgrade' and 'stopped_upgrade' of test-containers, which upgrade an installation of an older build to the
 # last commit. Each works in a clone of this repository, and builds its old images once.
 
-# 0.4.0, the oldest release from which a rolling upgrade starts.
-rolling_build=5ce367a89
+# 0.6.0, the only release from which a rolling upgrade starts.
+rolling_build=1f3bc3887
 # 0.2.1, which needs a stop. It has a single accounts service, and no pgBackRest.
 stopped_build=2285f716
 
@@ -72,7 +72,7 @@ install_old_build() {
 check_upgraded_exchange() {
     check upgraded '^old: \.$' services_of_old_image
     check upgraded '^synchronous' eventually standby_state
-    check upgraded 'is switched on' "$root/deploy/exchange" operator admin encoding-version 13
+    check upgraded 'is switched on' "$root/deploy/exchange" operator admin encoding-version 14
     check upgraded '"status":"filled"' order 1002 buy
     crash accounts
     crash md-publisher

@@ -38,14 +38,14 @@ node_response() {
 # node_health POD: prints the node's /health, and fails unless it is UP.
 node_health() { node_response "$1" | grep '"status":"UP"'; }
 
-# A build is recognised by the newest encoding version that it knows, which is 11 for 0.4.0. Silence proves nothing.
+# A build is recognised by the newest encoding version that it knows, which is 13 for 0.6.0. Silence proves nothing.
 require_upgrade_window() {
     local node known='"knownEncodingVersion" *: *([0-9]+)'
     for node in "${nodes[@]}"; do
-        if [[ $(node_response "$node") =~ $known ]] && ((BASH_REMATCH[1] < 11)); then
+        if [[ $(node_response "$node") =~ $known ]] && ((BASH_REMATCH[1] < 13)); then
             fail "$node is too old to run beside this build, so nothing was restarted." \
-                "A rolling upgrade starts from 0.4.0 or 0.5.0. Stop every process of the exchange before you upgrade," \
-                "or upgrade to 0.4.0 first: see 'exchange manual upgrade#older-builds'"
+                "A rolling upgrade starts from 0.6.0. Stop every process of the exchange before you upgrade," \
+                "or upgrade to 0.6.0 first: see 'exchange manual upgrade#older-builds'"
         fi
     done
 }

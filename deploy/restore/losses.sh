@@ -16,7 +16,7 @@ list_losses() {
     fi
 }
 
-needs_repair='ApiKeyChanged|AccountChanged|PrincipalChanged|WithdrawalEnded|BalanceChanged'
+needs_repair='ApiKeyChanged|AccountChanged|PrincipalChanged|WithdrawalEnded|WithdrawalCancelRequested|BalanceChanged'
 
 # The restore repeats these warnings at its end.
 warn() { echo "WARNING: $*" | tee --append "$warnings"; }

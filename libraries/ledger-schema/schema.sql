@@ -210,6 +210,16 @@ BEGIN
 END $function$;
 COMMENT ON FUNCTION copy_privileges(pg_catalog.regclass,pg_catalog.regclass) IS 'Gives a new view the owner and exactly the privileges of a table';
 
+CREATE OR REPLACE FUNCTION public.database_identity()
+ RETURNS text
+ LANGUAGE sql
+ STABLE
+ SET search_path TO 'pg_catalog', 'pg_temp'
+AS $function$
+  SELECT concat_ws('/', system_identifier, left(pg_walfile_name(pg_current_wal_lsn()), 8), oid)
+  FROM pg_control_system(), pg_database WHERE datname = current_database() AND NOT pg_is_in_recovery() $function$;
+COMMENT ON FUNCTION database_identity() IS 'Changes with every restore and failover of this database. Null on a standby';
+
 CREATE OR REPLACE FUNCTION public.decimal8(units bigint)
  RETURNS numeric
  LANGUAGE sql
@@ -443,6 +453,17 @@ AS $function$
   SELECT head_id + unnest(0::smallint || member_ids), head_sequence + unnest(0::smallint || member_ends) $function$;
 COMMENT ON FUNCTION orders_of_group(bigint,bigint,smallint[],smallint[]) IS 'A head and its members. Their ids and sequences are within 32767 of the head''s';
 
+CREATE OR REPLACE FUNCTION people.bank_code(beneficiary text)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT regexp_replace(
+    substring(lower($1 COLLATE "C") FROM '(?:\msort code|\mrouting number|\mbank code|, ?bic)(?![a-z]).*'),
+    '[^a-z0-9]', '', 'g')
+$function$;
+COMMENT ON FUNCTION people.bank_code(pg_catalog.text) IS 'The label and code of the bank that a beneficiary names, in comparable form; null if none';
+
 CREATE OR REPLACE FUNCTION people.comparable_address(address text)
  RETURNS text
  LANGUAGE sql
@@ -497,6 +518,28 @@ AS $function$
       WHERE p.account = $1 AND a.asset = $2 AND people.comparable_address(a.address) = people.comparable_address($3))
   END $function$;
 COMMENT ON FUNCTION people.withdrawal_obstacle(bigint,pg_catalog.text,pg_catalog.text,timestamp with time zone) IS 'Why a withdrawal must not be paid, by its owner''s address book; null if it may be';
+
+CREATE OR REPLACE FUNCTION people.withdrawal_obstacle(account bigint, asset text, address text, requested_at timestamp with time zone, beneficiary text)
+ RETURNS text
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT coalesce(people.withdrawal_obstacle($1, $2, $3, $4), (
+    SELECT CASE
+      WHEN people.bank_code(a.beneficiary) IS NOT NULL THEN
+        CASE WHEN people.bank_code(a.beneficiary) IS DISTINCT FROM people.bank_code($5)
+          THEN 'the bank''s code is not the one in your address book' END
+      -- Any other text could name a bank too. Only a bank's account is all digits.
+      WHEN people.bank_code($5) IS NOT NULL
+          OR $3 ~ '^[0-9]+$' AND coalesce($5, '') NOT IN ('', coalesce(a.beneficiary, ''))
+        THEN 'add the account to your address book again, with its bank''s code'
+    END
+    FROM people.person p JOIN people.address_book b USING (person_id) JOIN people.withdrawal_address a USING (person_id)
+    WHERE p.account = $1 AND (b.ends_at IS NULL OR b.ends_at > $4) AND a.asset = $2 AND a.address = $3
+      -- An IBAN names its bank itself, and a longer address is a coin's.
+      AND length($3) <= 34 AND $3 COLLATE "C" !~* '^[a-z]{2}[0-9]{2}[a-z0-9]{11,30}$'))
+$function$;
+COMMENT ON FUNCTION people.withdrawal_obstacle(bigint,pg_catalog.text,pg_catalog.text,timestamp with time zone,pg_catalog.text) IS 'Why a withdrawal must not be paid, by its owner''s address book and the bank''s code; null if it may be';
 
 CREATE OR REPLACE FUNCTION public.refuse_change()
  RETURNS trigger
@@ -866,6 +909,7 @@ CREATE TABLE admin_audit (
 CREATE INDEX admin_audit_account ON admin_audit USING btree (account_id, sequence) WHERE account_id IS NOT NULL;
 CREATE INDEX admin_audit_changes ON admin_audit USING btree (account_id, sequence NULLS FIRST) WHERE event ~ '^(Account|Balance|Kill|SubAccount)'::text;
 CREATE INDEX admin_audit_event ON admin_audit USING btree (event, sequence);
+CREATE INDEX admin_audit_lost_payments ON admin_audit USING btree (account_id) WHERE event = 'BalanceChanged'::text AND (details ->> 'reason'::text) ~ '^withdrawal \d+, paid by '::text;
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON admin_audit FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 COMMENT ON TABLE admin_audit IS 'Every administrative change, append-only; those that the exchange made by itself have actor and request id 0';
 COMMENT ON COLUMN admin_audit.event IS 'Name of the event in events.xml';
@@ -1458,6 +1502,30 @@ CREATE TABLE long_candles (
 );
 COMMENT ON TABLE long_candles IS 'Candles of periods that are over, up to candle_periods.summed_until; only periods with a trade. Columns as in candles';
 COMMENT ON COLUMN long_candles.minutes IS 'How long it is: one of candle_periods';
+
+CREATE TABLE lost_withdrawals (
+  account_id bigint NOT NULL,
+  withdrawal_id bigint NOT NULL,
+  asset text NOT NULL,
+  amount bigint NOT NULL,
+  address text NOT NULL,
+  state smallint NOT NULL,
+  transaction_id text,
+  reference text,
+  reason text,
+  request_id uuid,
+  fee bigint,
+  max_fee bigint,
+  beneficiary_hash text,
+  requested_at timestamp with time zone,
+  sequence bigint NOT NULL,
+  changed_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (account_id, withdrawal_id, asset, amount)
+);
+COMMENT ON TABLE lost_withdrawals IS 'Withdrawals that only a replaced database has. "settlement adopt" records them, so that their keys stay used';
+COMMENT ON COLUMN lost_withdrawals.request_id IS 'With fee, beneficiary_hash and requested_at: null if the source is an extract of version 0.6.0';
+COMMENT ON COLUMN lost_withdrawals.beneficiary_hash IS 'SHA-256 in hex of the name, which is empty if none was given';
+COMMENT ON COLUMN lost_withdrawals.sequence IS 'With changed_at: the withdrawal''s last event in the lost journal';
 
 CREATE TABLE maker_protections (
   account_id bigint NOT NULL,
@@ -2211,9 +2279,11 @@ CREATE TABLE people.recovery_code (
   person_id bigint NOT NULL,
   code_hash bytea NOT NULL,
   salt bytea,
+  repeatable_until timestamp with time zone,
   PRIMARY KEY (person_id, code_hash)
 );
 COMMENT ON COLUMN people.recovery_code.salt IS 'Null: code_hash is SHA-256, as it was before codes were hashed with Argon2id';
+COMMENT ON COLUMN people.recovery_code.repeatable_until IS 'Until then, the request that created the code can get it again';
 
 CREATE TABLE people.support_request (
   request_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -2458,6 +2528,7 @@ CREATE TABLE settlement_adoptions (
   PRIMARY KEY (chain, tx_id),
   CHECK (kind = ANY (ARRAY['settlement'::text, 'sweep'::text, 'payout'::text, 'block'::text]))
 );
+CREATE INDEX settlement_adoptions_lost ON settlement_adoptions USING btree (amount) WHERE kind = 'payout'::text AND NOT is_booked;
 COMMENT ON TABLE settlement_adoptions IS 'Transfers of the exchange that the chain had and the records did not, when an operator asked';
 COMMENT ON COLUMN settlement_adoptions.subject IS 'By its metadata on chain: the batch, the account that it swept or had a block made for, or the withdrawal that it paid';
 COMMENT ON COLUMN settlement_adoptions.nonce IS 'Null, as what follows from it: the records had the transfer as failed';
@@ -2727,6 +2798,7 @@ CREATE TABLE transfers (
 );
 CREATE INDEX transfers_from ON transfers USING btree (from_account, transfer_id);
 CREATE INDEX transfers_master ON transfers USING btree (master_account, transfer_id);
+CREATE INDEX transfers_request ON transfers USING btree (request_id);
 CREATE INDEX transfers_to ON transfers USING btree (to_account, transfer_id);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON transfers FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 COMMENT ON TABLE transfers IS 'Funds moved between two accounts of one firm, or between a firm and the exchange''s own accounts; append-only';
@@ -2738,6 +2810,7 @@ CREATE TABLE vault_record (
   record_id text NOT NULL,
   epoch bigint NOT NULL,
   standbys text[] NOT NULL,
+  unknown_withdrawals bigint[] NOT NULL DEFAULT '{}'::bigint[],
   PRIMARY KEY (is_only_row),
   CHECK (is_only_row)
 );
@@ -2745,6 +2818,7 @@ COMMENT ON TABLE vault_record IS 'The vault whose signatures the ledger adapter 
 COMMENT ON COLUMN vault_record.record_id IS 'The identity of its file; empty for a vault of version 0.5.0 or earlier';
 COMMENT ON COLUMN vault_record.epoch IS 'The number of takeovers. No signature from an earlier epoch is used';
 COMMENT ON COLUMN vault_record.standbys IS 'The standbys that have all of its payments. Only these can be promoted';
+COMMENT ON COLUMN vault_record.unknown_withdrawals IS 'Withdrawals that are older than its file. The vault neither pays nor refunds them, so an operator must end them';
 
 CREATE TABLE webhooks.endpoint (
   webhook_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -2797,6 +2871,19 @@ COMMENT ON TABLE withdrawal_checks IS 'Only accepted withdrawals are paid; those
 COMMENT ON COLUMN withdrawal_checks.decided_by IS 'exchange, checks (the operator''s program), or the operator''s user name';
 COMMENT ON COLUMN withdrawal_checks.wait_reason IS 'Why the last attempt to pay it was put off, worded for the customer';
 
+CREATE TABLE withdrawal_claims (
+  withdrawal_id bigint NOT NULL,
+  payer text NOT NULL,
+  claimed_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  is_reported_unpaid boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (withdrawal_id),
+  CHECK (payer = ANY (ARRAY['adapter'::text, 'outside'::text, 'nobody'::text]))
+);
+CREATE INDEX withdrawal_claims_unpaid ON withdrawal_claims USING btree (withdrawal_id) WHERE is_reported_unpaid;
+COMMENT ON TABLE withdrawal_claims IS 'A row is stored before a withdrawal can be paid. Only that payer may then end it';
+COMMENT ON COLUMN withdrawal_claims.payer IS 'outside: a clerk or the custodian; nobody: it is being refunded';
+COMMENT ON COLUMN withdrawal_claims.is_reported_unpaid IS 'The custodian has put it on hold. The claim ends when the custodian next asks for its list';
+
 CREATE TABLE withdrawal_pauses (
   pause_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   asset text NOT NULL,
@@ -2812,6 +2899,19 @@ COMMENT ON COLUMN withdrawal_pauses.shortfall IS 'Asset units, 10^-8. Resuming a
 COMMENT ON COLUMN withdrawal_pauses.covered_at IS 'When reconciliation first found the asset covered again';
 COMMENT ON COLUMN withdrawal_pauses.account_id IS 'The account whose balance is negative; null for a shortfall on chain';
 
+CREATE TABLE withdrawal_payers (
+  only_row boolean NOT NULL DEFAULT true,
+  adapter_assets text[] NOT NULL,
+  custodian_assets text[] NOT NULL DEFAULT '{}'::text[],
+  claims_of text,
+  PRIMARY KEY (only_row),
+  CHECK (only_row)
+);
+COMMENT ON TABLE withdrawal_payers IS 'Written by the active ledger adapter. Nothing is payable without this row';
+COMMENT ON COLUMN withdrawal_payers.adapter_assets IS 'The assets that the adapter pays on DeCoin or on a network';
+COMMENT ON COLUMN withdrawal_payers.custodian_assets IS 'The assets of which the custodian has paid a withdrawal. It is not asked about others, which a clerk may have paid';
+COMMENT ON COLUMN withdrawal_payers.claims_of IS 'The database_identity() for which withdrawal_claims is complete. Under any other, claims may have been lost';
+
 CREATE TABLE withdrawal_payouts (
   withdrawal_id bigint NOT NULL,
   transfer_id bigint NOT NULL,
@@ -2826,6 +2926,15 @@ CREATE INDEX withdrawal_payouts_open ON withdrawal_payouts USING btree (withdraw
 COMMENT ON TABLE withdrawal_payouts IS 'Withdrawals for which a transfer was made; the newest one. Older ones have failed';
 COMMENT ON COLUMN withdrawal_payouts.state IS 'ended: the books say that the withdrawal has ended';
 
+CREATE TABLE withdrawal_reports (
+  withdrawal_id bigint NOT NULL,
+  reference text NOT NULL,
+  author text NOT NULL,
+  reported_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (withdrawal_id, reference)
+);
+COMMENT ON TABLE withdrawal_reports IS 'Withdrawals that a clerk has marked as paid, subject to a second operator''s approval';
+
 CREATE TABLE withdrawal_rules (
   asset_id integer NOT NULL,
   fee bigint NOT NULL,
@@ -2839,6 +2948,16 @@ CREATE TABLE withdrawal_rules (
 COMMENT ON TABLE withdrawal_rules IS 'Rules of withdrawals of each asset; without a row there are none and no withdrawals';
 COMMENT ON COLUMN withdrawal_rules.fee IS 'Asset units, 10^-8: charged for each; minimum: the smallest amount';
 COMMENT ON COLUMN withdrawal_rules.daily_limit IS 'Asset units, 10^-8: of an account in a UTC day, fees apart; 0: none';
+
+CREATE TABLE withdrawal_stops (
+  withdrawal_id bigint NOT NULL,
+  reason text NOT NULL,
+  author text NOT NULL,
+  stopped_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  PRIMARY KEY (withdrawal_id)
+);
+COMMENT ON TABLE withdrawal_stops IS 'Withdrawals that an operator has asked to refund. A stop is final';
+COMMENT ON COLUMN withdrawal_stops.reason IS 'The customer sees it';
 
 CREATE TABLE withdrawals (
   withdrawal_id bigint NOT NULL,
@@ -2859,6 +2978,8 @@ CREATE TABLE withdrawals (
   actor bigint NOT NULL,
   beneficiary text,
   reference text,
+  max_fee bigint,
+  cancel_requested_at timestamp with time zone,
   PRIMARY KEY (withdrawal_id)
 );
 CREATE INDEX withdrawals_account ON withdrawals USING btree (account_id, withdrawal_id);
@@ -2869,6 +2990,7 @@ CREATE INDEX withdrawals_completed ON withdrawals USING btree (encode(transactio
 CREATE INDEX withdrawals_ended ON withdrawals USING btree (ended_sequence) WHERE ended_sequence IS NOT NULL;
 CREATE INDEX withdrawals_open ON withdrawals USING btree (asset_id, withdrawal_id) WHERE state = 1;
 CREATE INDEX withdrawals_reference ON withdrawals USING btree (comparable_reference(reference)) WHERE reference IS NOT NULL;
+CREATE INDEX withdrawals_request ON withdrawals USING btree (request_id);
 CREATE INDEX withdrawals_transaction ON withdrawals USING btree (transaction_id) WHERE transaction_id IS NOT NULL;
 COMMENT ON TABLE withdrawals IS 'Every withdrawal that was accepted, its latest state; written from the events alone';
 COMMENT ON COLUMN withdrawals.amount IS 'Asset units, 10^-8: what is to arrive at the address';
@@ -2880,6 +3002,8 @@ COMMENT ON COLUMN withdrawals.reason IS 'Why it failed; null unless it did';
 COMMENT ON COLUMN withdrawals.request_id IS 'The 128-bit id of the command that asked for it; actor likewise: API key';
 COMMENT ON COLUMN withdrawals.beneficiary IS 'The name of whoever is to be paid, as the customer gave it';
 COMMENT ON COLUMN withdrawals.reference IS 'The payment''s reference, given when the withdrawal was ended';
+COMMENT ON COLUMN withdrawals.max_fee IS 'Asset units, 10^-8: the highest fee that the request allowed. Null before encoding version 14';
+COMMENT ON COLUMN withdrawals.cancel_requested_at IS 'When the customer first asked to cancel it; null if never';
 
 ALTER TABLE archive_files ADD FOREIGN KEY (period_id) REFERENCES archive_periods(period_id);
 
@@ -3175,6 +3299,31 @@ CREATE VIEW ledger_imbalances AS
  HAVING sum(amount) <> 0::numeric;
 COMMENT ON VIEW ledger_imbalances IS 'Events whose entries do not sum to zero, 10^-8; must be empty';
 
+CREATE VIEW lost_payments AS
+ SELECT f.account_id, f.withdrawal_id, f.asset, f.amount, NULL::text AS address,
+    regexp_replace(f.transaction_id, '^0x'::text, ''::text) AS transaction_id
+   FROM network_forgotten f
+  WHERE NOT (EXISTS ( SELECT
+           FROM withdrawals w
+          WHERE w.withdrawal_id = f.withdrawal_id AND w.account_id = f.account_id AND w.amount = f.amount AND w.state = 3))
+UNION ALL
+ SELECT settlement_adoptions.account_id, settlement_adoptions.subject AS withdrawal_id,
+    'DEC'::text AS asset, settlement_adoptions.amount, settlement_adoptions.recipient AS address,
+    settlement_adoptions.tx_id AS transaction_id
+   FROM settlement_adoptions
+  WHERE settlement_adoptions.kind = 'payout'::text AND NOT settlement_adoptions.is_booked
+UNION ALL
+ SELECT admin_audit.account_id,
+    "substring"(admin_audit.details ->> 'reason'::text, '\d{1,18}'::text)::bigint AS withdrawal_id,
+    assets.name AS asset, - ((admin_audit.details ->> 'amount'::text)::bigint) AS amount,
+    NULL::text AS address, NULL::text AS transaction_id
+   FROM admin_audit
+     JOIN assets ON assets.asset_id = ((admin_audit.details ->> 'assetId'::text)::integer)
+  WHERE admin_audit.event = 'BalanceChanged'::text AND (admin_audit.details ->> 'reason'::text) ~ '^withdrawal \d+, paid by '::text;
+COMMENT ON VIEW lost_payments IS 'Payments of lost withdrawals that a chain proves, and the debits for lost withdrawals. One payment can be in both';
+COMMENT ON COLUMN lost_payments.account_id IS 'Null for a payment on DeCoin whose account is unknown';
+COMMENT ON COLUMN lost_payments.amount IS 'Asset units, 10^-8. That of a debit can include a network fee';
+
 CREATE VIEW network_deposits_decimal AS
  SELECT encode(d.deposit_id, 'hex'::text) AS deposit_id, d.network, d.transaction_id, d.address,
     d.account_id, d.asset, decimal8(d.amount) AS amount, d.block_height,
@@ -3451,3 +3600,118 @@ UNION ALL
    FROM booked,
     LATERAL entries_of_fees(booked.notional, booked.maker_fee, booked.taker_fee, booked.quote_asset) e(amount, asset_id, entry, kind);
 COMMENT ON VIEW trade_entries IS 'The ledger entries that the compact layout derives from trades';
+
+CREATE VIEW open_withdrawals AS
+ SELECT w.withdrawal_id, w.account_id, a.name AS asset, w.amount, w.fee, w.address, w.beneficiary,
+    w.requested_at,
+        CASE
+            WHEN c.payer IS NOT NULL THEN c.payer
+            WHEN f.was_attempted OR ARRAY[a.name] <@ (( SELECT withdrawal_payers.adapter_assets
+               FROM withdrawal_payers)) THEN 'adapter'::text
+            WHEN (EXISTS ( SELECT
+               FROM withdrawal_payers)) THEN 'outside'::text
+            ELSE NULL::text
+        END AS payer,
+    array_remove(ARRAY[
+        CASE
+            WHEN f.stop_reason IS NOT NULL THEN 'stopped'::text
+            ELSE NULL::text
+        END,
+        CASE
+            WHEN f.is_reported THEN 'reported_paid'::text
+            ELSE NULL::text
+        END,
+        CASE
+            WHEN ( SELECT o.status <> 1
+               FROM accounts o
+              WHERE o.account_id = w.account_id) THEN 'account_blocked'::text
+            ELSE NULL::text
+        END,
+        CASE
+            WHEN (w.asset_id IN ( SELECT withdrawal_rules.asset_id
+               FROM withdrawal_rules
+              WHERE NOT withdrawal_rules.enabled)) THEN 'asset_disabled'::text
+            ELSE NULL::text
+        END,
+        CASE
+            WHEN (a.name IN ( SELECT paused_assets.asset
+               FROM paused_assets)) THEN 'asset_paused'::text
+            ELSE NULL::text
+        END,
+        CASE
+            WHEN h.state = 'held'::text AND h.network IS NULL THEN 'held_item'::text
+            ELSE NULL::text
+        END,
+        CASE
+            WHEN k.state IS NULL THEN 'not_checked'::text
+            WHEN k.state = 'waiting'::text THEN 'check_waiting'::text
+            ELSE NULL::text
+        END], NULL::text) AS obstacles,
+    f.stop_reason,
+    f.is_reported OR COALESCE(c.payer <> 'nobody'::text, f.was_attempted OR NOT (EXISTS ( SELECT
+           FROM withdrawal_payers
+          WHERE withdrawal_payers.claims_of = database_identity()))) AS may_be_paid,
+        CASE
+            WHEN NOT c.is_reported_unpaid THEN c.claimed_at
+            ELSE NULL::timestamp with time zone
+        END AS claimed_at,
+    f.is_signed, k.state AS check_state, k.wait_reason, h.state AS held_state
+   FROM withdrawals w
+     JOIN assets a USING (asset_id)
+     LEFT JOIN LATERAL ( SELECT withdrawal_claims.withdrawal_id, withdrawal_claims.payer,
+            withdrawal_claims.claimed_at, withdrawal_claims.is_reported_unpaid
+           FROM withdrawal_claims
+          WHERE withdrawal_claims.withdrawal_id = w.withdrawal_id
+         OFFSET 0) c ON true
+     LEFT JOIN LATERAL ( SELECT withdrawal_checks.withdrawal_id, withdrawal_checks.state,
+            withdrawal_checks.reason, withdrawal_checks.decided_by, withdrawal_checks.decided_at,
+            withdrawal_checks.wait_reason
+           FROM withdrawal_checks
+          WHERE withdrawal_checks.withdrawal_id = w.withdrawal_id
+         OFFSET 0) k ON true
+     LEFT JOIN LATERAL ( SELECT held_items.held_id, held_items.kind, held_items.item,
+            held_items.network, held_items.account_id, held_items.asset, held_items.amount,
+            held_items.reason, held_items.detail, held_items.state, held_items.attempts,
+            held_items.checked_at, held_items.held_at, held_items.proposal, held_items.proposed_by,
+            held_items.proposed_at, held_items.approved_by, held_items.approved_at, held_items.note
+           FROM held_items
+          WHERE held_items.kind = 'withdrawal'::text AND held_items.item = w.withdrawal_id::text
+         OFFSET 0) h ON true
+     CROSS JOIN LATERAL ( SELECT COALESCE(( SELECT withdrawal_stops.reason
+                   FROM withdrawal_stops
+                  WHERE withdrawal_stops.withdrawal_id = w.withdrawal_id),
+                CASE
+                    WHEN k.state = 'refused'::text THEN k.reason
+                    WHEN h.state = 'rejected'::text THEN
+                    CASE
+                        WHEN h.network IS NULL THEN h.reason
+                        ELSE 'rejected by the operator'::text
+                    END
+                    WHEN w.cancel_requested_at IS NOT NULL THEN 'cancelled by the customer'::text
+                    ELSE NULL::text
+                END) AS stop_reason,
+            (EXISTS ( SELECT
+                   FROM withdrawal_reports
+                  WHERE withdrawal_reports.withdrawal_id = w.withdrawal_id
+                 OFFSET 0)) AS is_reported,
+            (EXISTS ( SELECT
+                   FROM network_payouts
+                  WHERE network_payouts.withdrawal_id = w.withdrawal_id
+                 OFFSET 0)) OR (EXISTS ( SELECT
+                   FROM withdrawal_payouts
+                  WHERE withdrawal_payouts.withdrawal_id = w.withdrawal_id
+                 OFFSET 0)) AS was_attempted,
+            (EXISTS ( SELECT
+                   FROM network_payouts
+                  WHERE network_payouts.withdrawal_id = w.withdrawal_id
+                 OFFSET 0)) OR (EXISTS ( SELECT
+                   FROM settlement_transfers
+                  WHERE settlement_transfers.withdrawal_id = w.withdrawal_id AND settlement_transfers.state <> 'failed'::text
+                 OFFSET 0)) AS is_signed
+         OFFSET 0) f
+  WHERE w.state = 1;
+COMMENT ON VIEW open_withdrawals IS 'A withdrawal may be paid by its payer, once claimed, while it has no obstacles';
+COMMENT ON COLUMN open_withdrawals.payer IS 'As in withdrawal_claims. Null until a ledger adapter has named its assets';
+COMMENT ON COLUMN open_withdrawals.stop_reason IS 'Why it is to be refunded; null unless it is';
+COMMENT ON COLUMN open_withdrawals.may_be_paid IS 'False only if no payer can have taken it';
+COMMENT ON COLUMN open_withdrawals.is_signed IS 'The adapter has a payment for it, which goes on despite any obstacle';

@@ -23,8 +23,9 @@ async def same_book(client):
 
 async def trade_as_octobot(client, other):
     """OctoBot gives market orders a price, too: ccxt then sells for an amount of the quote asset."""
-    await other.create_order(SYMBOL, "limit", "buy", 5, 45)
-    sold = await client.create_order(SYMBOL, "market", "sell", 2, price=45, params={})
+    # Both quotes are better than the clients' other prices, so that the reference price refuses neither order.
+    await other.create_order(SYMBOL, "limit", "buy", 5, 145)
+    sold = await client.create_order(SYMBOL, "market", "sell", 2, price=145, params={})
     assert sold["status"] == "closed" and sold["filled"] == 2, sold
     await other.cancel_all_orders(SYMBOL)
     await other.create_order(SYMBOL, "limit", "sell", 5, 46)

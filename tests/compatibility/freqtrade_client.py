@@ -120,7 +120,7 @@ def main():
             exchange.cancel_all_orders(SYMBOL)
     # Candles begin with a first trade; then there is somebody to trade with.
     other.create_order(SYMBOL, "limit", "sell", 500, 100)
-    client.create_order(SYMBOL, "market", "buy", 1)
+    client.create_order(SYMBOL, "limit", "buy", 1, 100)
     other.create_order(SYMBOL, "limit", "buy", 500, 99.9)
     try:
         download(home, first_closed_candle(client))

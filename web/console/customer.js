@@ -124,14 +124,10 @@ function notes(account) {
     paged(account, 'notes', (rows) => h('div', { class: 'stack' }, ...rows.map((row) => h('p', { class: 'note' }, h('span', { dir: 'auto' }, row.text), h('time', {}, `${row.author}, ${timeOf(row.time)}`))))));
 }
 
-/** What an operator must not overlook: orders that trade despite a block, and money in a closed account. */
-function warnings({ account, status, name, balances, firm: members, open_orders: own }) {
-  const open = name ? own : Math.max(own, members.reduce((sum, member) => sum + member.open_orders, 0));
+/** What an operator must not overlook: money in a closed account. */
+function warnings({ status, balances }) {
   const funds = balances.filter((row) => Number(row.available) > 0).map((row) => amount(row.available, row.asset));
-  const cancel = offer('Cancel them', 'mass-cancel', { ACCOUNT: account, ...!name && { '--firm': 'true' } }, { only: [] });
   return [
-    status === 'blocked' && open > 0 && h('p', { class: 'problem', id: 'still-trading' },
-      `${open === 1 ? '1 order stays' : `${open} orders stay`} open and can still trade. `, button(cancel, 'small')),
     status === 'closed' && funds.length > 0 && h('p', { class: 'problem', id: 'closed-funds' },
       `This account is closed, but has ${funds.join(' and ')}. Return the money to its owner: see “Closed accounts” in the manual.`),
   ];

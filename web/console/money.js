@@ -7,17 +7,19 @@ import { live } from './live.js';
 import { accountLink, ageOf, amount, button, capital, checkSubject, copyable, figure, hint, label, menu, section, table } from './table.js';
 import { approvals, verdicts } from './waiting.js';
 
-export const endings = ({ id, asset }) => [offer('Mark as paid', 'end-withdrawal', { ID: id, '--completed': '' }, { about: { ASSET: asset } }),
-  offer('Mark as not paid', 'end-withdrawal', { ID: id, '--failed': 'true' }, { only: [] })];
+export const endings = ({ id, asset, ending = 'may-be-paid' }) => [
+  ['may-be-paid', 'never-payable'].includes(ending) && offer('Mark as paid', 'end-withdrawal', { ID: id, '--completed': '' }, { about: { ASSET: asset }, only: ['--network-fee', '--shared-reference'] }),
+  ending === 'may-be-paid' && offer('Mark as not paid', 'end-withdrawal', { ID: id, '--failed': 'true', '--unpaid': 'true' }, { only: [] }),
+  ['may-be-paid', 'never-payable', 'by-adapter'].includes(ending) && offer('Stop and refund', 'end-withdrawal', { ID: id, '--failed': 'true' }, { only: [] })].filter(Boolean);
 
 const HEADS = ['Withdrawal', 'Account', '#Amount', '#Fee', 'Pay to', 'Requested'];
 
-const cells = (row) => [row.id, accountLink(row.account), amount(row.amount, row.asset), figure(row.fee, row.asset), [copyable(row.beneficiary), copyable(row.address)], ageOf(row.requested)];
+const cells = (row) => [[row.id, row.ending === 'may-be-paid' && hint('May have been paid')], accountLink(row.account), amount(row.amount, row.asset), figure(row.fee, row.asset), [copyable(row.beneficiary), copyable(row.address)], ageOf(row.requested)];
 
-const actionsOf = (row) => menu(`withdrawal ${row.id}`, ...endings(row));
+const actionsOf = (row) => endings(row).length > 0 && menu(`withdrawal ${row.id}`, ...endings(row));
 
 const payable = (rows) => h('div', { id: 'payable', class: 'stack' }, h('h3', {}, 'Payable'),
-  rows.length > 0 && hint('Never pay those that the exchange pays on a network, or that your custodian pays.'),
+  rows.length > 0 && hint('Look for each one on your bank’s statement before you pay or refund it. Leave those that your custodian pays.'),
   table('Payable withdrawals', [...HEADS, ''], rows.map((row) => [...cells(row), actionsOf(row)])));
 
 const unpayable = (rows) => rows.length > 0 && h('div', { id: 'unpayable', class: 'stack' }, h('h3', {}, label('do not pay', 'stop')),

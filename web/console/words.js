@@ -31,7 +31,7 @@ const FIELDS = {
   '--display-name': ['Name', 'As people know it, such as Solana.'],
   '--decimals': ['Decimals of deposits and withdrawals', '0 to 8.'],
   '--scale': ['One listed unit is', 'All accounts together can hold 92.2 billion units. It can change only before its first deposit, order or trade.'],
-  '--protection-band': ['Protection of market orders', 'How far beyond the best price they may trade.'],
+  '--protection-band': ['Protection of market orders', 'How far beyond the best or reference price they may trade.'],
 };
 
 const ACTIONS = {
@@ -112,7 +112,7 @@ const ACTIONS = {
   'cancel-order': { topic: 'Customers', title: 'Cancel an order', stops: true, fields: { ORDER: ['Order', ''] } },
   'set-account': {
     topic: 'Customers', title: 'Change an account’s terms', about: 'State, fee tier, and how many orders it may have.',
-    fields: { '--status': ['State', 'A blocked account cannot place orders or withdraw. Its open orders stay and can still trade; “Block an account” also cancels them.'], '--max-open-orders': ['Open orders, at most', '0: the exchange’s limit.'], '--max-orders-per-second': ['Orders per second, at most', '0: no limit.'] },
+    fields: { '--status': ['State', 'A block cancels the open orders of the account and its sub-accounts. A blocked account cannot place orders or withdraw.'], '--max-open-orders': ['Open orders, at most', '0: the exchange’s limit.'], '--max-orders-per-second': ['Orders per second, at most', '0: no limit.'] },
     now: (values, { account }) => account && { '--status': account.status, '--fee-tier': account.fee_tier, '--max-open-orders': account.max_open_orders, '--max-orders-per-second': account.max_orders_per_second },
   },
   'account-limits': {
@@ -157,7 +157,7 @@ const ACTIONS = {
   'deposit-instructions': { topic: 'Money', title: 'Set deposit instructions', about: 'Tells customers where to send an asset that has no network. Each also sees a reference of their own.',
     fields: { '--text': ['Instructions', 'The account’s holder, number and bank.'], '--remove': ['Remove the instructions', ''] } },
   'collect-fees': { topic: 'Money', title: 'Collect fees', about: 'Moves fees to an account of your own, from which you trade or withdraw as usual. The view Revenue shows how much there is.',
-    fields: { FEES: ['Kind', ''], AMOUNT: ['Amount', ''], ACCOUNT: ['Your account', ''], '--id': ['Reference', 'Such as the month. Each moves an asset’s fees only once.'] },
+    fields: { FEES: ['Kind', ''], AMOUNT: ['Amount', ''], ACCOUNT: ['Your account', ''], '--new-account': ['This account is ours, and receives fees for the first time', ''], '--id': ['Reference', 'Such as the month. Each moves an asset’s fees only once.'] },
     choices: { trading: 'Trading fees', withdrawal: 'Withdrawal fees' } },
   'withdrawal-rules': {
     topic: 'Money', title: 'Change withdrawal rules', about: 'Open withdrawals keep their fee. Do not open assets that need a tag or memo, or addresses of over 64 characters.',
@@ -167,8 +167,9 @@ const ACTIONS = {
       return asset?.fee && { '--fee': asset.fee, '--minimum': asset.minimum, '--daily-limit': asset.daily_limit, '--enable': asset.withdrawals ? '--enable' : '--disable' };
     },
   },
-  'end-withdrawal': { topic: null, title: 'End a withdrawal', about: 'Only for what you pay by hand. Never end a withdrawal that the exchange may be paying on a network. If it is not paid, the customer sees your reason.',
-    fields: { ID: ['Withdrawal'], '--completed': ['Paid by', 'The bank’s reference or the transaction.'], '--failed': ['Not paid; the money is available again'],
+  'end-withdrawal': { topic: null, title: 'End a withdrawal', about: 'A stopped withdrawal is never paid, and is refunded once it is known to be unpaid. The customer then sees your reason.',
+    fields: { ID: ['Withdrawal'], '--completed': ['Paid by', 'The bank’s reference or the transaction.'], '--failed': ['Stop it for good'],
+      '--unpaid': ['I have made sure that it was not paid'], '--shared-reference': ['The same payment has paid other withdrawals too', ''],
       '--network-fee': ['Cost of the payment', 'The rest of the fee goes to the exchange. Empty: nothing.'] } },
 
   announce: { topic: 'Status page', title: 'Publish a message', fields: { '--incident': ['Incident', '', 'HIDDEN'] } },

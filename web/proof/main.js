@@ -1,7 +1,7 @@
 // The page of the proof of reserves: fetches or opens a proof, has verify.js check it, and shows what it proves.
 
 import { Api } from '../api.js';
-import { show, text, units } from '../decimal.js';
+import { show, showIn, text, units } from '../decimal.js';
 import { h } from '../dom.js';
 import { request } from '../request.js';
 import { Session } from '../session.js';
@@ -18,7 +18,7 @@ const customer = new Api(session);
 /** Without cookies, so that the exchange cannot tell whom it shows a statement. */
 const published = (query = '') => request(`/api/v1/proof${query}`, { credentials: 'omit' });
 
-const figure = (value) => show(text(value));
+const figure = (value, asset) => showIn(text(value), asset);
 const remark = (words) => h('p', { class: 'remark' }, words);
 const table = (label, names, rows) => h('div', { class: 'scroll', tabindex: 0, role: 'group', 'aria-label': label },
   h('table', {}, h('thead', {}, h('tr', {}, ...names.map((name) => h('th', { scope: 'col' }, name)))),
@@ -52,9 +52,17 @@ async function newest(isRetry = false) {
   return newest(true);
 }
 
+async function readProof(file) {
+  const proof = await new Response(file).json().catch(() => null);
+  if (typeof proof?.statement !== 'string') {
+    throw new Error(t`this file is not a saved proof`);
+  }
+  return proof;
+}
+
 /** A saved proof is worth most when the exchange no longer answers. */
 async function saved(file) {
-  const proof = JSON.parse(await file.text());
+  const proof = await readProof(file);
   return { proof, common: await published(`?number=${Number(proof.number)}`).catch(() => null) };
 }
 
@@ -73,17 +81,18 @@ function shortfall(statement, common) {
 
 function totals(statement, { statement: signed, signature }, common) {
   const reserves = common?.reserves;
-  const held = (amount) => (amount > 0n ? figure(amount) : '–');
+  const held = (amount, asset) => (amount > 0n ? figure(amount, asset) : '–');
   return [
     table(t`Coverage`, [t`Asset`, t`Coverage`, t`Owed to all accounts`, t`Claimed, at addresses that signed`, t`Claimed, at others`],
-      coverageOf(statement.roots, reserves ?? []).map((each) => [each.asset, reserves ? coverageLabel(each) : '–', figure(each.owed), held(each.signed), held(each.unsigned)])),
+      coverageOf(statement.roots, reserves ?? []).map((each) => [each.asset, reserves ? coverageLabel(each) : '–',
+        figure(each.owed, each.asset), held(each.signed, each.asset), held(each.unsigned, each.asset)])),
     remark([t`Statement ${statement.number} of ${new Date(statement.time).toLocaleString(locale)}, at sequence ${statement.sequence}.`, find('key').value
       ? t`It is signed with the key that you entered.` : t`It names its own key, ${statement.key}: enter the key below to be sure who signed it.`].join(' ')),
     remark(reserves ? t`The amounts of the reserves are the exchange's claim: look them up on their networks. Money at a bank or a custodian is not shown.` : t`Reserves are shown for the newest statement only.`),
     ...(common?.unreachable_networks ?? []).map((network) => remark(t`The exchange could not read its reserves on ${network}.`)),
     details(t`Signed statement`, h('pre', {}, `${signed}\n${signature}`)),
     ...(reserves?.length ? [details(t`Addresses and their signatures`, h('pre', {}, common.reserves_message), ...reserves.map((each) =>
-      h('pre', {}, [t`${each.amount} ${each.asset} on ${each.network}, block ${each.height}`, each.address, each.signature ?? t`no signature`].join('\n'))))] : []),
+      h('pre', {}, [t`${showIn(each.amount, each.asset)} ${each.asset} on ${each.network}, block ${each.height}`, each.address, each.signature ?? t`no signature`].join('\n'))))] : []),
   ];
 }
 
@@ -95,7 +104,7 @@ async function compare(statement, account, proofs, balances) {
   const rows = [...new Set([...counted.keys(), ...present.keys()])].map((asset) => [asset, counted.get(asset) ?? 0n, present.get(asset) ?? 0n]);
   const title = [t`Account ${account}`, now?.name].filter(Boolean).join(' · ');
   const figures = rows.length === 0 ? remark(t`No funds`) : table(title, [t`Asset`, t`Counted in the total`, ...(balances ? [t`Your balance now`] : [])],
-    rows.map(([asset, then, total]) => [asset, figure(then), ...(balances ? [figure(total)] : [])]));
+    rows.map(([asset, then, total]) => [asset, figure(then, asset), ...(balances ? [figure(total, asset)] : [])]));
   return { isEqual: rows.every(([, then, total]) => then === total), parts: [h('h3', {}, title), figures] };
 }
 
@@ -174,7 +183,16 @@ async function check(source) {
   }
 }
 
-find('newest').addEventListener('click', () => check(newest));
-find('key').addEventListener('change', () => check(load));
-find('file').addEventListener('change', ({ target: { files: [file] } }) => file && check(() => saved(file)));
+/** The controls are at the end of the page, and the verdict is at its start. */
+async function checkAndShow(source, control) {
+  await check(source);
+  // Scrolling would take the next control away from under the pointer.
+  if ([control, document.body].includes(document.activeElement)) {
+    find('verdict').scrollIntoView({ block: 'center' });
+  }
+}
+
+find('newest').addEventListener('click', ({ target }) => checkAndShow(newest, target));
+find('key').addEventListener('change', ({ target }) => checkAndShow(load, target));
+find('file').addEventListener('change', ({ target, target: { files: [file] } }) => file && checkAndShow(() => saved(file), target));
 check(newest);

@@ -43,9 +43,10 @@ export class Alerts extends Source {
     const isReached = (alert) => alert.symbol === symbol && (snapshot ? since(alert.afterTrade) : trades)
       .some(({ price }) => (alert.isAbove ? units(price) >= units(alert.price) : units(price) <= units(alert.price)));
     if (this.list.some(isReached)) {
+      const shown = (price) => show(price, this.market.termsOf(symbol)?.priceDecimals);
       // Another tab may have told of it already.
       recallJson(PLACE, []).filter(isReached).forEach(({ id, price, isAbove }) => this.news.add({ id, time: new Date().toISOString(), kind: 'info',
-        message: isAbove ? t`${symbol} has risen to ${show(price)}.` : t`${symbol} has fallen to ${show(price)}.` }));
+        message: isAbove ? t`${symbol} has risen to ${shown(price)}.` : t`${symbol} has fallen to ${shown(price)}.` }));
       this.update((list) => list.filter((alert) => !isReached(alert)));
     }
   }

@@ -10,10 +10,17 @@ import { amount } from './ticket-form.js';
 import { wording } from './ticket-words.js';
 
 const NAMES = { price: t`Price`, stop_price: t`Trigger price`, quantity: t`Quantity, including the filled part` };
+const LINKED = t`This linked order cannot be changed. Cancel it and place a new one.`;
 
 export function amend(order, page) {
   const terms = page.market.symbols.get(order.symbol);
   const shown = changeableFields(order, page.account.orders);
+  const title = t`Change order ${order.order_id}`;
+  if (shown.length === 0) {
+    dialog(title, h('p', {}, order.linked_order_id ?? order.entry_order_id ? LINKED
+      : t`An order with exits cannot be changed. Change its exits, or cancel it and place a new one.`));
+    return;
+  }
   const problem = h('p', { class: 'error', role: 'alert' });
   const submit = h('button', { class: `submit ${order.side}` });
 
@@ -45,7 +52,7 @@ export function amend(order, page) {
         box.close();
       }
     } catch (error) {
-      write(problem, error.message);
+      write(problem, error.code === 'UNSUPPORTED' && order.linked_order_id ? LINKED : error.message);
     }
     submit.disabled = false;
   };
@@ -55,5 +62,5 @@ export function amend(order, page) {
     h('div', { class: 'control' }, h('input', { id: `change-${name}`, name, inputmode: 'decimal', value: editable(order[name]) })))),
   problem, shown.includes('quantity') && h('p', { class: 'hint' }, t`The order keeps its place in the queue if you only reduce its quantity.`), submit);
   say();
-  const box = dialog(t`Change order ${order.order_id}`, form);
+  const box = dialog(title, form);
 }

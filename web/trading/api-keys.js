@@ -58,6 +58,6 @@ function showSecret(key, draw) {
 
 function facts(key, account) {
   const may = [t`read`, key.trade && t`trade`, key.withdraw && t`withdraw`].filter(Boolean).join(', ');
-  return [key.account !== account && t`Account ${key.account}`, t`created ${time(key.created_at)}`, key.session ? '' : may, key.addresses && t`only from ${key.addresses}`,
+  return [!key.session && t`API key ${key.api_key}`, key.account !== account && t`Account ${key.account}`, t`created ${time(key.created_at)}`, key.session ? '' : may, key.addresses && t`only from ${key.addresses}`,
     key.expires_at && t`expires ${time(key.expires_at)}`].filter(Boolean).join('; ');
 }

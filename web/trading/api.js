@@ -3,6 +3,7 @@
 
 import { Moment, exchangeClock } from './clock.js';
 import { RequestError, request } from './request.js';
+import { t } from './texts.js';
 
 const ORDERS = '/api/v1/orders';
 /** The exchange executes an order for this long after its timestamp. */
@@ -21,6 +22,15 @@ const EXPIRED = 'EXPIRED_COMMAND';
 /** Codes of an attempt that came too late, or carried a wrong time. */
 const UNTIMELY = [EXPIRED, 'STALE_TIMESTAMP'];
 
+/** Fails a mass cancel that has left orders open. */
+function unlessSpared(outcome) {
+  if (outcome.spared_orders) {
+    const message = t`Orders cancelled: ${outcome.cancelled_orders}. Still open: ${outcome.spared_orders}. Cancel them again.`;
+    throw new RequestError(401, 'STALE_TIMESTAMP', message);
+  }
+  return outcome;
+}
+
 export class Api {
   massCancels = new Set();
 
@@ -29,12 +39,21 @@ export class Api {
   }
 
   get(path) {
-    return this.once('GET', path, '').catch((error) => {
+    return this.query('GET', path, '');
+  }
+
+  /** Asks what an order would do, without placing it. */
+  preview(order) {
+    return this.query('POST', `${ORDERS}/test`, JSON.stringify(order));
+  }
+
+  query(method, path, content) {
+    return this.once(method, path, content).catch((error) => {
       if (!UNTIMELY.includes(error.code)) {
         throw error;
       }
       exchangeClock.distrust();
-      return this.once('GET', path, '');
+      return this.once(method, path, content);
     });
   }
 
@@ -52,7 +71,7 @@ export class Api {
 
   /** Cancels all orders in a market. */
   cancelAll(symbol) {
-    const cancel = { symbol, outcome: this.sweep(`${ORDERS}?symbol=${symbol.replace('/', '-')}`) };
+    const cancel = { symbol, outcome: this.sweep(`${ORDERS}?symbol=${symbol.replace('/', '-')}`).then(unlessSpared) };
     this.massCancels.add(cancel);
     return cancel.outcome.finally(() => this.massCancels.delete(cancel));
   }

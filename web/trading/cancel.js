@@ -17,16 +17,17 @@ const inFlight = new Set();
  * @param {Order} order
  * @returns {Promise<boolean>} whether this call cancelled the order.
  */
-export async function cancel({ api, account, news }, order) {
+export async function cancel({ api, market, account, news }, order) {
   const id = order.order_id;
+  const terms = market.termsOf(order.symbol);
   const others = cancelledWith(order, account.orders);
-  if (inFlight.has(id) || !(await agreesToLose(others, id))) {
+  if (inFlight.has(id) || !(await agreesToLose(others, id, terms))) {
     return false;
   }
   inFlight.add(id);
   try {
     await news.own(api.delete(`/api/v1/orders/${id}`), [order]);
-    notify(t`Order ${id} was cancelled: ${describe(order)}.`, 'done');
+    notify(t`Order ${id} was cancelled: ${describe(order, terms)}.`, 'done');
     return true;
   } catch (error) {
     notify(/** @type {Error} */ (error).message, 'error');
@@ -59,8 +60,10 @@ export async function cancelAll({ market: { symbol }, account, api, news }) {
 /**
  * @param {Order[]} others
  * @param {string} id
+ * @param {import('./types.js').Terms} terms
  */
-async function agreesToLose(others, id) {
+async function agreesToLose(others, id, terms) {
   const warning = others.some(isStop) ? t`This also cancels your stop-loss.` : t`This also cancels these orders:`;
-  return others.length === 0 || confirmed(t`Cancel order ${id}`, t`Cancel orders`, warning, ...others.map(describe));
+  const names = others.map((other) => describe(other, terms));
+  return others.length === 0 || confirmed(t`Cancel order ${id}`, t`Cancel orders`, warning, ...names);
 }

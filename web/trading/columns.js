@@ -4,6 +4,8 @@ import { amountNodes, changeNodes } from './amount-cell.js';
 import { assetLabel } from './asset-label.js';
 import { round, show, showIn, signed, text, time, toneOf, units } from './decimal.js';
 import { h } from './dom.js';
+import { entryDetails } from './entry-details.js';
+import { termsInWords } from './order-terms.js';
 import { t } from './texts.js';
 import { reasonOf, typeName } from './ticket-words.js';
 
@@ -28,11 +30,8 @@ const FEE = { ...worth(t`Fee`, 'fee'),
 const rebateOf = (item) => `${showIn(item.fee.slice(1), quoteOf(item))} ${quoteOf(item)}`;
 const isRebate = ({ kind, amount }) => kind === 'fee' && toneOf(amount) === 'up';
 
-const tie = ({ entry_order_id: entry, linked_order_id: other }) => (entry ? ` (${t`exit of ${entry}`})` : other ? ' (OCO)' : '');
-
 const MARKET = words(t`Market`, ({ symbol }) => symbol);
 const SIDE = words(t`Side`, ({ side }) => SIDES[side], { tone: ({ side }) => (side === 'buy' ? 'up' : 'down') });
-const TYPE = words(t`Type`, (order) => `${typeName(order)}${tie(order)}, ${order.time_in_force}`);
 const QUANTITY = number(t`Quantity`, 'quantity');
 const ORDER = { name: t`Order`, text: (item) => item.order_id, tone: () => 'hint' };
 
@@ -60,21 +59,20 @@ export function balanceColumn(market, name, field) {
 
 const limit = (market) => price(market, t`Price`, 'price', t`market`);
 
-function trigger(market) {
-  const plain = price(market, t`Trigger`, 'stop_price');
-  return { ...plain, text: (order) => (order.type === 'trailing_stop' ? t`${plain.text(order)}, trailing` : plain.text(order)) };
-}
+const trigger = (market) => price(market, t`Trigger`, 'stop_price');
+const termsOf = (market, order) => termsInWords(order, market.termsOf(order.symbol)?.priceDecimals);
 
-const OPEN_TYPE = { ...TYPE,
-  text: (order) => [TYPE.text(order), order.waiting_for_entry && t`inactive`, order.triggered_at && t`triggered`].filter(Boolean).join(' · '),
+const OPEN_TYPE = words(t`Type`, (order) => [typeName(order), order.waiting_for_entry && t`inactive`, order.triggered_at && t`triggered`].filter(Boolean).join(' · '), {
   tone: (order) => (order.waiting_for_entry ? 'hint' : order.triggered_at ? 'caution' : ''),
-  exact: (order) => (order.waiting_for_entry ? t`Becomes active when order ${order.entry_order_id} fills.` : null) };
+  exact: (order) => (order.waiting_for_entry ? t`Becomes active when order ${order.entry_order_id} fills.` : null) });
 
-export const openOrderColumns = (market) => [when('created_at'), MARKET, SIDE, OPEN_TYPE, limit(market), trigger(market),
-  QUANTITY, number(t`Filled`, 'filled_quantity'), ORDER];
+/** A panel of medium width shows each pair of these columns in one, on two lines. */
+export const openOrderColumns = (market) => [when('created_at'), { ...ORDER, isWords: true }, MARKET, SIDE,
+  OPEN_TYPE, words(t`Terms`, (order) => termsOf(market, order).join(' · '), { tone: () => 'hint', isLong: true }),
+  limit(market), trigger(market), QUANTITY, number(t`Filled`, 'filled_quantity')];
 
-export const closedOrderColumns = (market) => [when('updated_at'), MARKET, SIDE, TYPE, limit(market), trigger(market),
-  average(market),
+export const closedOrderColumns = (market) => [when('updated_at'), MARKET, SIDE,
+  words(t`Type`, (order) => [typeName(order), ...termsOf(market, order)].join(', '), { isLong: true }), limit(market), trigger(market), average(market),
   { name: t`Filled`, text: (order) => t`${show(order.filled_quantity)} of ${show(order.quantity)}` }, FEE, ORDER,
   words(t`Status`, (order) => ENDS[order.status] ?? t`Cancelled: ${reasonOf(order)}`, { isLong: true })];
 
@@ -86,11 +84,6 @@ export const entryKind = (entry) => (isRebate(entry) ? t`Maker rebate` : KINDS[e
 export const ENTRIES = [when('time'), words(t`Type`, entryKind), words(t`Asset`, ({ asset }) => asset),
   { name: t`Amount`, text: ({ amount }) => amount, nodes: ({ amount, asset }) => changeNodes(amount, { asset }) },
   words(t`Details`, entryDetails, { isLong: true })];
-
-export function entryDetails(entry) {
-  const said = [...new Set([entry.label, entry.reference].filter(Boolean))].join(' · ');
-  return entry.symbol ?? (said || (entry.withdrawal_id ?? entry.transfer_id ?? entry.deposit_id?.slice(0, 16) ?? '–'));
-}
 
 export const positionColumns = (market) => [MARKET, QUANTITY,
   price(market, t`Entry price`, 'entry'), price(market, t`Last price`, 'last_price'),

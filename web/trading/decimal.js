@@ -140,14 +140,14 @@ function ascii(typed) {
 /**
  * What a person typed, as units. A sign that can only separate decimals does so in each language: 0,125 and 0.125 are the
  * same. Where "1,250" could be either, only the sign of the person's own language is taken for decimals; the other is
- * refused, since a guess could be wrong by a thousand.
+ * refused, since a guess could be wrong by a thousand. Only a number that never has three decimals can mean thousands.
  */
-export function read(typed, sign = point) {
+export function read(typed, sign = point, maxDecimals = DECIMALS) {
   const said = ascii(typed);
   if (!said) {
     throw new Error(t`Enter a number.`);
   }
-  const clean = plain(said, typed.trim(), sign);
+  const clean = plain(said, typed.trim(), sign, maxDecimals);
   if (!/^(\d+\.?\d*|\.\d+)$/.test(clean)) {
     throw new Error(t`“${typed.trim()}” is not a number like ${editable('1234.5', sign)}.`);
   }
@@ -160,8 +160,11 @@ export function read(typed, sign = point) {
   return units(clean.startsWith('.') ? '0' + clean : clean);
 }
 
+/** A typed price. In a market whose prices have cents, "59,000" is read as the page writes it. */
+export const readPrice = (typed, tick) => read(typed, point, decimalsOf(tick));
+
 /** Without groups, and with a point before the decimals. What makes no sense stays as it is. */
-function plain(said, typed, sign) {
+function plain(said, typed, sign, maxDecimals) {
   const [, before, last, decimals] = said.match(/^(.*)([.,٫])(.*)$/) ?? [null, said, ' ', ''];
   const grouping = before.match(/[ .,]/)?.[0];
   if (last === ' ' || grouping === last) {
@@ -171,6 +174,9 @@ function plain(said, typed, sign) {
     return isGrouped(before, grouping) ? `${before.replaceAll(grouping, '')}.${decimals}` : said;
   }
   if (last !== '٫' && last !== sign && isGrouped(said, last)) {
+    if (maxDecimals < decimals.length) {
+      return before + decimals;
+    }
     throw new Error(t`“${typed}” can mean two numbers. Enter ${before + decimals} or ${before + sign + decimals}.`);
   }
   return `${before}.${decimals}`;

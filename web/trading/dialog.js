@@ -53,7 +53,21 @@ function closeOnBackdrop(box) {
  * @returns {Promise<boolean>}
  */
 export function confirmed(question, label, ...warnings) {
-  const yes = h('button', { type: 'button', class: 'submit sell', autofocus: warnings.length === 0 }, label);
+  // Whatever is not an order ends or gives away something, so it has the warning colour of a sale.
+  return confirmedOrder('sell', question, label, ...warnings);
+}
+
+/**
+ * Asks for confirmation with a button in the colour of an order's side.
+ *
+ * @param {import('./types.js').Side} side
+ * @param {string} question
+ * @param {string} label
+ * @param {...(Node | string)} warnings
+ * @returns {Promise<boolean>}
+ */
+export function confirmedOrder(side, question, label, ...warnings) {
+  const yes = h('button', { type: 'button', class: `submit ${side}`, autofocus: warnings.length === 0 }, label);
   const no = h('button', { type: 'button', autofocus: warnings.length > 0 }, t`No`);
   const paragraphs = warnings.map((warning) => h('p', {}, warning));
   const box = dialog(question, ...paragraphs, h('div', { class: 'buttons' }, yes, no));

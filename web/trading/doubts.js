@@ -29,7 +29,7 @@ function marketPrice(isBuy, book, ticker) {
 export function doubts(order, { terms, ticker, book }, rates) {
   const isBuy = order.side === 'buy';
   const market = marketPrice(isBuy, book, ticker);
-  const price = (value) => show(text(value));
+  const price = (value) => show(text(value), decimalsOf(terms.tick_size));
   const found = [];
   const compare = (value, base, say) => {
     const beyond = value && base ? ((isBuy ? value - base : base - value) * 100n) / base : 0n;
@@ -60,7 +60,8 @@ export function doubts(order, { terms, ticker, book }, rates) {
   checkLimit(order.stopLimitPrice);
   if (order.type === 'market') {
     const { trade } = preview(order, terms, rates, book, last);
-    compare(trade && round(trade.average, decimalsOf(terms.tick_size)), market,
+    // An order that is expected to fill nothing may still trade at the best price, if the reference price lags behind.
+    compare(trade ? round(trade.average, decimalsOf(terms.tick_size)) : (isBuy ? book.asks : book.bids)[0]?.price, market,
       (own, far, other) => t`The average price of about ${own} is ${far} % worse than the market price ${other}.`);
     if (trade && (order.quantity ? trade.filled < order.quantity : trade.total * 100n < order.quoteAmount * (100n - FAR))) {
       found.push(t`The order book offers only about ${show(text(trade.filled))} ${terms.base} near the market price. The rest of your order would be cancelled.`);

@@ -15,6 +15,9 @@ export const isStop = ({ type }) => ['stop', 'stop_limit', 'trailing_stop'].incl
 /** @type {(order: Order) => boolean} Whether the order's trigger is still ahead of it. */
 export const hasTrigger = (order) => Boolean(order.stop_price) && !order.triggered_at;
 
+/** @type {(order: Order) => boolean} Whether the order is an entry whose rest was cancelled because of an exit. */
+export const isEndedByExit = (order) => order.cancel_reason === 'oto' && !order.entry_order_id;
+
 /**
  * Rewrites a request for an exchange that has not switched persistent stops on yet.
  *
@@ -32,7 +35,8 @@ export function withoutPersistence({ persistent, keep_on_disconnect: _keep, ...b
 }
 
 /**
- * Returns the fields of an open order that the exchange lets its owner change.
+ * Returns the fields of an open order that the exchange lets its owner change. It also refuses to move an OCO
+ * whose stop does not shrink, which an order's fields do not show.
  *
  * @param {Order} order
  * @param {OpenOrders} open
@@ -40,8 +44,7 @@ export function withoutPersistence({ persistent, keep_on_disconnect: _keep, ...b
  */
 export function changeableFields(order, open) {
   const partner = open.get(order.linked_order_id);
-  const isPlainOco = partner && !order.entry_order_id && !order.persistent && !partner.persistent;
-  if (isPlainOco || exitsOf(order, open).length > 0) {
+  if (exitsOf(order, open).length > 0) {
     return [];
   }
   const fields = order.price ? ['price'] : [];
@@ -53,6 +56,21 @@ export function changeableFields(order, open) {
     fields.push('quantity');
   }
   return fields;
+}
+
+/**
+ * Tells whether a change would take an order across the spread. The exchange refuses that for a post-only order.
+ *
+ * @param {Order} order
+ * @param {{price?: bigint, stop_price?: bigint}} changes
+ * @param {{bid?: bigint | null, ask?: bigint | null}} best
+ */
+export function tradesAtOnce(order, changes, { bid, ask }) {
+  const price = changes.price ?? changes.stop_price;
+  if (!price || hasTrigger(order) || order.waiting_for_entry || order.post_only) {
+    return false;
+  }
+  return Boolean(order.side === 'buy' ? ask && price >= ask : bid && price <= bid);
 }
 
 /**
@@ -90,13 +108,14 @@ export function leftByStop(order, partner) {
 }
 
 /**
- * Plans the sale of a position: the exits to cancel first, and the whole lots that can be sold then.
+ * Plans the sale of a position: the exits to cancel first, the partly filled entries that end with them, and the whole
+ * lots that can be sold then.
  *
  * @param {bigint} position
  * @param {bigint} available
  * @param {import('./types.js').Terms} terms
  * @param {OpenOrders} open
- * @returns {{exits: Order[], quantity: bigint}}
+ * @returns {{exits: Order[], entries: Order[], quantity: bigint}}
  */
 export function planClose(position, available, terms, open) {
   const exits = [...open.values()]
@@ -109,7 +128,8 @@ export function planClose(position, available, terms, open) {
     holds.set(pair, larger(holds.get(pair) ?? 0n, unfilled(order)));
   }
   const free = [...holds.values()].reduce((sum, held) => sum + held, available);
-  return { exits, quantity: wholeLots(smaller(position, free), terms) };
+  const entries = new Set(exits.flatMap((exit) => open.get(exit.entry_order_id) ?? []));
+  return { exits, entries: [...entries], quantity: wholeLots(smaller(position, free), terms) };
 }
 
 /** @type {(quantity: bigint, terms: import('./types.js').Terms) => bigint} */

@@ -1,6 +1,6 @@
 // A master account with its sub-accounts: their balances, transfers between them, and one statement over all.
 
-import { read, showIn, text, time, units } from './decimal.js';
+import { decimalsOf, editable, read, showIn, text, time, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { yearFiles } from './download.js';
 import { field, form, list } from './forms.js';
@@ -34,12 +34,12 @@ export async function showFirm(page) {
     fields.reset();
     await draw(made);
   };
-  const transfer = transferForm(api, market.assets, nameOf, draw);
+  const transfer = transferForm(api, market, nameOf, draw);
   const shared = h('div', { class: 'profile' }, h('h3', {}, t`Transfer funds`), transfer.element, h('h3', {}, t`Latest transfers`), latest,
     yearFiles(session, { statement: t`Statement of all accounts`, fills: t`Fills` }, { firm: true }));
   const adding = h('details', { id: 'new-sub-account' }, h('summary', {}, t`Create a sub-account`), form(t`Create sub-account`, create, nameField('sub-name')));
   try {
-    await draw();
+    await Promise.all([draw(), market.loadAssets()]);
     adding.open = shared.hidden;
     dialog(t`Sub-accounts`, h('div', { class: 'profile' },
       h('p', { class: 'hint' }, t`Each sub-account has its own balances, orders, API keys and limits. Only the master account deposits and withdraws.`),
@@ -63,7 +63,8 @@ const transferList = (transfers, nameOf) => (transfers.length === 0 ? h('p', { c
 const moved = ({ amount, asset, from_account: from, to_account: to }, nameOf) => t`${showIn(amount, asset)} ${asset} from ${nameOf(from)} to ${nameOf(to)}`;
 
 /** The form keeps what is chosen in it when `offer` brings new accounts or balances. */
-function transferForm(api, assets, nameOf, draw) {
+function transferForm(api, market, nameOf, draw) {
+  const { assets } = market;
   let accounts = [];
   const available = () => accounts.find(({ account }) => account === from.value)?.balances.find((each) => each.asset === asset.value)?.available ?? '0';
   const follow = () => write(hint, `${t`Available`}: ${showIn(available(), asset.value)} ${asset.value}`);
@@ -85,6 +86,10 @@ function transferForm(api, assets, nameOf, draw) {
     if (size === 0n) {
       throw new Error(t`Enter a number above 0.`);
     }
+    const { decimals } = market.assetOf(asset.value);
+    if (decimalsOf(text(size)) > decimals && size !== units(available())) {
+      throw new Error(t`Enter at most ${decimals} decimals of ${asset.value}, or transfer the whole available balance.`);
+    }
     const made = await api.post(`${BASE}/transfers`, { from_account: from.value, to_account: to.value, asset: asset.value, amount: text(size) }).catch(fail);
     amount.value = '';
     write(done, t`Transferred: ${moved(made, nameOf)}.`);
@@ -92,11 +97,13 @@ function transferForm(api, assets, nameOf, draw) {
   };
   const hint = h('p', { class: 'hint', id: 'transfer-available' });
   const done = h('p', { class: 'up', role: 'status' });
+  const takeAll = h('button', { type: 'button', id: 'transfer-all', onclick: () => (amount.value = editable(text(units(available())))) }, t`Max`);
   const element = form(t`Transfer now`, send,
     h('div', { class: 'pair' }, list('transfer-from', t`From`, {}, '', follow), list('transfer-to', t`To`, {})),
     h('div', { class: 'pair' }, list('transfer-asset', t`Asset`, Object.fromEntries(assets.map((each) => [each, each])), assets[0], follow),
       field('transfer-amount', t`Amount`, { inputmode: 'decimal', autocomplete: 'off', 'aria-describedby': hint.id })), hint, done);
   const [from, to, asset, amount] = element.elements;
+  amount.after(takeAll);
   element.id = 'transfer';
   return { element, offer(all) {
     const isFirst = accounts.length < 2;

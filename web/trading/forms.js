@@ -7,6 +7,9 @@ export function field(id, label, attributes = {}) {
     h('div', { class: 'control' }, h('input', { id, name: id, required: true, ...attributes })));
 }
 
+/** Not of the type "email": Chromium would turn the domain groß.example into gross.example before the exchange sees it. */
+export const emailField = (id, label, autocomplete) => field(id, label, { inputmode: 'email', autocapitalize: 'none', autocorrect: 'off', spellcheck: 'false', autocomplete });
+
 /** A list to choose from, by the names of its values. */
 export function list(id, label, names, chosen, choose) {
   const select = h('select', { id, name: id, onchange: () => choose?.(select.value) }, ...options(names));

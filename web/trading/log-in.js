@@ -1,15 +1,16 @@
 // The log-in dialog: with a password, a passkey or an API key.
 
-import { dialog } from './dialog.js';
+import { confirmed, dialog } from './dialog.js';
 import { h, notify } from './dom.js';
-import { field, form } from './forms.js';
+import { emailField, field, form } from './forms.js';
 import { canUsePasskeys, signed } from './passkey.js';
 import { people } from './people.js';
-import { showPasswordChoice, showPasswordReset, showSignUp } from './sign-up.js';
+import { isExpired, showNewLinkChoice, showPasswordChoice, showPasswordReset, showSignUp } from './sign-up.js';
 import { t } from './texts.js';
 
 const CHOOSE_PASSWORD = '#choose-password=';
 const RESET_PASSWORD = '#reset-password';
+const UNDO = '#stop=';
 
 /** @typedef {{ session: import('./session.js').Session, api: import('./api.js').Api }} Page */
 
@@ -53,15 +54,53 @@ export async function showLogIn(page) {
  */
 export function followMailLink(page) {
   const { hash } = location;
-  if (hash !== RESET_PASSWORD && !hash.startsWith(CHOOSE_PASSWORD)) {
+  if (hash !== RESET_PASSWORD && !hash.startsWith(CHOOSE_PASSWORD) && !hash.startsWith(UNDO)) {
     return;
   }
   history.replaceState(null, '', location.pathname + location.search);
   if (hash === RESET_PASSWORD) {
     showPasswordReset();
+  } else if (hash.startsWith(UNDO)) {
+    undo(page, hash.slice(UNDO.length)).catch((error) => notify(error.message, 'error'));
+  } else {
+    choosePassword(page, hash.slice(CHOOSE_PASSWORD.length));
+  }
+}
+
+/**
+ * Undoes the change that an e-mail reported, which also removes the password. The same token then sets a new one.
+ *
+ * @param {Page} page
+ * @param {string} token
+ */
+async function undo(page, token) {
+  const isAgreed = await confirmed(
+    t`Undo the change from the e-mail, and end all your sessions and API keys?`,
+    t`Undo it`,
+    t`Your password stops working, and you choose a new one. Pending changes are cancelled, and passkeys of the last 7 days are removed.`,
+  );
+  if (isAgreed) {
+    await people('POST', '/stop', { token });
+    // The end of a session closes every dialog, so it must come before the form.
+    if (page.session.person) {
+      page.session.end();
+    }
+    await choosePassword(page, token, t`The change is undone. Choose a new password now.`);
+  }
+}
+
+/**
+ * @param {Page} page
+ * @param {string} token
+ * @param {string} [reason] why an existing user needs a new password.
+ */
+async function choosePassword(page, token, reason) {
+  if (await isExpired(token)) {
+    const { sign_up: offersSignUp } = await page.session.offered;
+    showNewLinkChoice(reason ?? t`This link has been used or has expired.`, offersSignUp && !reason);
     return;
   }
-  showPasswordChoice(hash.slice(CHOOSE_PASSWORD.length), (account) => {
+  showPasswordChoice(token, reason, (account) => {
     if (account) {
       page.session.logIn(account);
       notify(t`You are logged in.`, 'done');
@@ -101,7 +140,7 @@ function passwordForm({ session }, close) {
   return form(
     t`Log in`,
     send,
-    field('log-in-email', t`E-mail`, { type: 'email', autocomplete: 'username' }),
+    emailField('log-in-email', t`E-mail`, 'username'),
     field('log-in-password', t`Password`, { type: 'password', autocomplete: 'current-password' }),
     code,
   );

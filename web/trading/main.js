@@ -11,10 +11,10 @@ import { followMailLink } from './log-in.js';
 import { Market } from './market.js';
 import { useNavigation } from './navigation.js';
 import { News } from './news.js';
-import { followStopLink } from './profile.js';
 import { ignoreRepeatedInput } from './repeated-input.js';
 import { Session } from './session.js';
 import { Stream } from './stream.js';
+import { followTrailingStops } from './trailing-stops.js';
 import { AccountMenu } from './parts/account-menu.js';
 import { FundsPage } from './parts/account-page.js';
 import { FundsPanel } from './parts/funds-panel.js';
@@ -70,11 +70,9 @@ session.on('change', () => {
 
 useKeys({ market, account, api, news });
 useHeaderActions({ session, account, api });
+followTrailingStops({ api, account });
 
-function followLinks() {
-  followStopLink();
-  followMailLink({ session, api });
-}
+const followLinks = () => followMailLink({ session, api });
 addEventListener('hashchange', followLinks);
 followLinks();
 

@@ -108,6 +108,14 @@ export class Market extends Source {
     }
   }
 
+  writeAddress() {
+    if (this.symbol) {
+      const address = new URL(location.href);
+      address.searchParams.set('market', this.symbol.replace('/', '-'));
+      history.replaceState(null, '', address);
+    }
+  }
+
   termsOf(symbol) {
     return this.symbols.get(symbol) ?? this.delisted.get(symbol);
   }
@@ -148,9 +156,7 @@ export class Market extends Source {
     this.book = { bids: [], asks: [], sequence: 0, isPresent: false, time: null };
     this.trades = [];
     this.areTradesLoaded = false;
-    const address = new URL(location.href);
-    address.searchParams.set('market', symbol.replace('/', '-'));
-    history.replaceState(null, '', address);
+    this.writeAddress();
     this.stream.want('book', { channel: 'orderbook', symbol, depth: DEPTH });
     this.subscribeToTrades();
     this.tell('symbol');

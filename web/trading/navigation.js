@@ -5,6 +5,9 @@ import { routeOf } from './route.js';
 
 const links = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll('#views a')]);
 
+/** Only a phone has a view for the list of markets. */
+const isPhone = () => links.some((link) => link.dataset.view === 'markets' && link.offsetWidth > 0);
+
 export const currentRoute = () => routeOf(location.hash);
 
 /**
@@ -25,11 +28,25 @@ export function useNavigation(market) {
   // A link raises this event too. Chromium raises no hashchange if the market in the query changes as well.
   addEventListener('popstate', () => {
     show();
-    market.followAddress();
+    // A phone's views are tabs of one screen, and going back to another tab must not change the market.
+    if (isPhone()) {
+      market.writeAddress();
+    } else {
+      market.followAddress();
+    }
   });
   market.on('take invite protect', () => go('trade'));
-  market.on('picked', () => currentRoute().view === 'markets' && go('chart'));
+  market.on('picked', () => isPhone() && leaveList());
   show();
+}
+
+/** Back returns to the list, also if the market was picked in the header's dialog. */
+function leaveList() {
+  const { view, isPage } = currentRoute();
+  if (!isPage) {
+    go('markets');
+    go(view === 'markets' ? 'chart' : view);
+  }
 }
 
 function show() {

@@ -1,14 +1,15 @@
 // What happens to orders and money is told to their owner, whoever caused it: once, with a sound, and kept in a list.
 
 import { Source, dismissWarnings, notify, warnUntilDismissed } from './dom.js';
-import { round, show, showIn, text, units } from './decimal.js';
-import { isStop, leftByStop } from './exits.js';
+import { show, showIn, text, units } from './decimal.js';
+import { isEndedByExit, isStop, leftByStop } from './exits.js';
 import { eraseAtLogOut, eraseIfLoggedOut } from './news-storage.js';
+import { isBeingCancelled, isCancelled } from './payment-status.js';
 import { signal } from './signals.js';
 import { recallJson, remember } from './store.js';
 import { t } from './texts.js';
 import { TYPES } from './ticket-form.js';
-import { reasonOf, traded, wording } from './ticket-words.js';
+import { priceDecimalsOf, reasonOf, traded, wording } from './ticket-words.js';
 
 const TOGETHER_MS = 300;
 /** More at once, as after a kill switch, are summed up. */
@@ -135,7 +136,7 @@ export class News extends Source {
     const isByOwner = BY_OWNER.includes(order.cancel_reason);
     const isOwnEnd = this.ended.has(order.order_id) && (isByOwner || order.cancel_reason === 'oco');
     const left = isByOwner || isOwnEnd || wasInactive ? 0n : leftByStop(order, this.partnerOf(order) ?? partner);
-    const isNewEnd = isOver && known?.status !== order.status && !isOwnEnd && (left > 0n || !WITHOUT_NEWS.includes(order.cancel_reason));
+    const isNewEnd = isOver && known?.status !== order.status && !isOwnEnd && (left > 0n || isEndedByExit(order) || !WITHOUT_NEWS.includes(order.cancel_reason));
     if (isStop(order) && left === 0n) {
       dismissWarnings(order.order_id);
     }
@@ -149,22 +150,22 @@ export class News extends Source {
     if (filled <= 0n && !isNewEnd && !isFired) {
       return null;
     }
-    const { base = order.symbol, priceDecimals = 8 } = this.market.termsOf(order.symbol) ?? {};
-    const what = wording({ quantity: order.quantity, price: order.price }, { base });
+    const terms = this.market.termsOf(order.symbol) ?? { base: order.symbol };
+    const what = wording({ quantity: order.quantity, price: order.price }, terms);
     const reason = reasonOf(order.status === 'expired' ? { cancel_reason: 'expired' } : order);
     const parts = [];
     if (isFired) {
-      parts.push(t`${TYPES[order.type]?.name ?? order.type} triggered at ${show(order.stop_price)}.`);
+      parts.push(t`${TYPES[order.type]?.name ?? order.type} triggered at ${show(order.stop_price, priceDecimalsOf(terms))}.`);
     }
     if (filled > 0n) {
-      parts.push(traded(order.side, text(filled), base, averageOf(known, order, filled, priceDecimals)));
+      parts.push(traded(order, filled, terms));
     }
     if (isNewEnd) {
       parts.push(filled > 0n ? t`The rest was cancelled: ${reason}.`
         : order.side === 'buy' ? t`Your order to buy ${what} was cancelled: ${reason}.` : t`Your order to sell ${what} was cancelled: ${reason}.`);
     }
     if (left > 0n) {
-      const rest = `${show(text(left))} ${base}`;
+      const rest = `${show(text(left))} ${terms.base}`;
       parts.push(isOver ? t`No stop protects the remaining ${rest}.` : t`The stop is still waiting to trade ${rest} within its price limit.`);
     }
     return { id: `${order.order_id} ${order.filled_quantity} ${order.status}`, time: order.updated_at, subject: left > 0n && order.order_id,
@@ -174,7 +175,7 @@ export class News extends Source {
   /** What the list says of an order from before the page was opened. */
   listed(order) {
     const [, filled, status] = this.list.find(({ id }) => id.startsWith(`${order.order_id} `))?.id.split(' ') ?? [];
-    return filled && { filled_quantity: filled, average_price: order.average_price, status };
+    return filled && { filled_quantity: filled, status };
   }
 
   takeMoney({ deposit, withdrawal, transfer }) {
@@ -191,6 +192,19 @@ export class News extends Source {
     }
     const { withdrawal_id: id, amount, asset, address, status, reason } = withdrawal;
     const what = t`Withdrawal of ${showIn(amount, asset)} ${asset} to ${shortened(address)}`;
+    if (isBeingCancelled(withdrawal)) {
+      // The stream may have reported the outcome before the response arrived.
+      if (!this.list.some((old) => old.id === `withdrawal ${id} failed` || old.id === `withdrawal ${id} completed`)) {
+        this.add({ id: `withdrawal ${id} cancelling`, time: new Date().toISOString(), kind: 'warn',
+          message: t`${what} is not cancelled yet. It may still be paid. The money returns once it is confirmed as unpaid.` });
+      }
+      return;
+    }
+    if (isCancelled(withdrawal)) {
+      this.add({ id: `withdrawal ${id} ${status}`, time: withdrawal.ended_at, kind: 'done',
+        message: t`${what} was cancelled. The money is back in your balance.` });
+      return;
+    }
     const messages = { pending: t`${what} was requested.`, sent: t`${what} was sent.`, completed: t`${what} was paid.`,
       failed: `${t`${what} failed. The money is back in your balance.`}${reason ? ` (${reason})` : ''}` };
     this.add({ id: `withdrawal ${id} ${status}`, time: withdrawal.ended_at ?? withdrawal.requested_at, message: messages[status] ?? `${what}: ${status}.`,
@@ -225,8 +239,3 @@ export class News extends Source {
 }
 
 const shortened = (address) => address.replace(/^(.{8}).{6,}(.{6})$/, '$1…$2');
-
-function averageOf(known, order, filled, decimals) {
-  const worth = ({ filled_quantity: quantity, average_price: price }) => units(quantity) * units(price ?? '0');
-  return text(round((worth(order) - (known ? worth(known) : 0n)) / filled, decimals));
-}

@@ -4,19 +4,10 @@ import { chainTransaction } from './bank.js';
 import { KINDS, when, words } from './columns.js';
 import { showIn } from './decimal.js';
 import { copy, h } from './dom.js';
+import { isCancellable, statusOf } from './payment-status.js';
 import { t } from './texts.js';
 
 /** @typedef {import('./types.js').Payment} Payment */
-
-/** @type {Record<string, string | undefined>} */
-const STATES = {
-  pending: t`pending`,
-  credited: t`credited`,
-  unclaimed: t`unclaimed`,
-  sent: t`sent`,
-  completed: t`completed`,
-  failed: t`failed`,
-};
 
 /**
  * Gives a deposit or a withdrawal of the API the fields that they have under different names.
@@ -42,19 +33,51 @@ export const paymentKey = ({ kind, id, transaction_id: transaction }) => `${kind
 /** @type {(payment: Payment) => boolean} */
 export const isInProgress = ({ status }) => status === 'pending' || status === 'sent';
 
-export const PAYMENT_KIND = words(t`Type`, (/** @type {Payment} */ { kind }) => KINDS[kind]);
-
-/** @param {...object} more columns that follow the time. */
-export const paymentColumns = (...more) => [
-  when('time'),
-  ...more,
-  { name: t`Amount`, text: (/** @type {Payment} */ { amount, asset }) => `${showIn(amount, asset)} ${asset}` },
-  words(t`Status`, stateOf, { link: (/** @type {Payment} */ payment) => payment.transaction_url }),
+const KIND = words(t`Type`, (/** @type {Payment} */ { kind }) => KINDS[kind]);
+const NUMBER = words(t`Number`, (/** @type {Payment} */ { kind, id }) => (kind === 'withdrawal' ? id : '–'));
+const AMOUNT = {
+  name: t`Amount`,
+  text: (/** @type {Payment} */ { amount, asset }) => `${showIn(amount, asset)} ${asset}`,
+};
+const FEE = { name: t`Fee`, text: feeOf };
+const PROGRESS = [
+  words(t`Status`, statusOf, { isLong: true, link: (/** @type {Payment} */ payment) => payment.transaction_url }),
   words(t`Network`, (/** @type {Payment} */ { network }) => network ?? '–'),
   words(t`Details`, detailsOf, { isLong: true }),
   words(t`Transaction`, (/** @type {Payment} */ { transaction_id: id }) => shortened(id ?? '–')),
-  { build: (/** @type {Payment} */ { transaction_id: id }) => (id ? [copyButton(id)] : []) },
 ];
+
+/** @typedef {(withdrawal: Payment) => Promise<unknown>} Cancel */
+
+export const depositColumns = () => [when('time'), AMOUNT, ...PROGRESS, actions()];
+
+/** @param {Cancel} cancel */
+export const withdrawalColumns = (cancel) => [when('time'), NUMBER, AMOUNT, FEE, ...PROGRESS, actions(cancel)];
+
+/**
+ * For a table that has both deposits and withdrawals.
+ *
+ * @param {Cancel} cancel
+ */
+export const paymentColumns = (cancel) => [when('time'), KIND, NUMBER, AMOUNT, FEE, ...PROGRESS, actions(cancel)];
+
+/** @param {Cancel} [cancel] */
+const actions = (cancel) => ({
+  variant: isCancellable,
+  build: (/** @type {Payment} */ payment) => [
+    payment.transaction_id && copyButton(payment.transaction_id),
+    cancel && isCancellable(payment) && cancelButton(payment, cancel),
+  ],
+});
+
+/**
+ * A failed withdrawal has cost nothing, although the API still gives its fee.
+ *
+ * @param {Payment} payment
+ */
+function feeOf({ fee, asset, status }) {
+  return fee === undefined || status === 'failed' ? '–' : `${showIn(fee, asset)} ${asset}`;
+}
 
 /** @type {(id: string) => string} */
 const shortened = (id) => (id.length > 16 ? `${id.slice(0, 8)}…${id.slice(-6)}` : id);
@@ -72,17 +95,12 @@ function copyButton(transaction) {
   return h('button', { type: 'button', class: 'small plain copy', title: transaction, onclick }, t`Copy`, whole);
 }
 
-/** @param {Payment} payment */
-function stateOf({ status, reason, confirmations, required_confirmations: required }) {
-  const state = STATES[status] ?? status;
-  if (reason) {
-    return `${state}: ${reason}`;
-  }
-  if (status !== 'pending' || confirmations === undefined) {
-    return state;
-  }
-  if (required) {
-    return t`pending, ${confirmations} of ${required} confirmations`;
-  }
-  return confirmations ? t`pending until the network calls it final` : t`pending, in no block yet`;
+/**
+ * @param {Payment} withdrawal
+ * @param {Cancel} cancel
+ */
+function cancelButton(withdrawal, cancel) {
+  const label = t`Cancel withdrawal ${withdrawal.id}`;
+  const onclick = () => cancel(withdrawal);
+  return h('button', { type: 'button', class: 'small cancel', 'aria-label': label, onclick }, t`withdrawal|Cancel`);
 }

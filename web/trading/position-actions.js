@@ -4,6 +4,7 @@ import { show, smaller, text, units } from './decimal.js';
 import { confirmed } from './dialog.js';
 import { notify, warnUntilDismissed } from './dom.js';
 import { planClose, wholeLots } from './exits.js';
+import { marketSale, sellable } from './sale-check.js';
 import { t } from './texts.js';
 import { action, describe, outcome } from './ticket-words.js';
 
@@ -40,21 +41,25 @@ export function protect({ market, account }, { symbol, quantity }) {
 export async function close(services, position) {
   const { market, account } = services;
   const terms = market.symbols.get(position.symbol);
-  const { exits, quantity } = planClose(units(position.quantity), account.available(terms.base), terms, account.orders);
+  const plan = planClose(units(position.quantity), account.available(terms.base), terms, account.orders);
+  const { exits, entries, quantity } = plan;
   if (quantity === 0n) {
     notify(NOTHING_FREE, 'warn');
     return;
   }
+  const ending = [...exits, ...entries];
   const label = action({ side: 'sell', quantity: text(quantity) }, terms);
-  const warnings = exits.length > 0 ? [t`This also cancels these orders:`, ...exits.map(describe)] : [];
-  if (!(await confirmed(t`Sell this position at the market price?`, label, ...warnings))) {
+  const names = ending.map((order) => describe(order, terms));
+  const warnings = names.length > 0 ? [t`This also cancels these orders:`, ...names] : [];
+  // The order book can change while the dialog is open, so it is checked twice.
+  const mayBegin =
+    (await canSell(services, terms, quantity)) &&
+    (await confirmed(t`Sell this position at the market price?`, label, ...warnings)) &&
+    (await canSell(services, terms, quantity));
+  if (!mayBegin) {
     return;
   }
-  if (market.tickers.get(terms.symbol)?.status !== 'open') {
-    notify(t`This market takes no new orders at the moment.`, 'error');
-    return;
-  }
-  const unsold = await sell(services, terms, quantity, exits);
+  const unsold = await sell(services, terms, quantity, ending);
   if (unsold > 0n && exits.length > 0) {
     const rest = `${show(text(unsold))} ${terms.base}`;
     warnUntilDismissed(terms.symbol, t`${rest} may be unsold and without a stop-loss. Check your orders.`);
@@ -62,24 +67,51 @@ export async function close(services, position) {
 }
 
 /**
+ * Tells the trader why, if the whole quantity cannot be sold now.
+ *
  * @param {Services} services
  * @param {import('./types.js').Terms} terms
  * @param {bigint} quantity
- * @param {Order[]} exits
+ */
+async function canSell(services, terms, quantity) {
+  let reason;
+  try {
+    const offered = await sellable(services, terms, quantity);
+    if (offered >= quantity) {
+      return true;
+    }
+    const part = t`${show(text(offered))} of ${show(text(quantity))}`;
+    reason = t`Other traders bid near the market price for ${part} ${terms.base}. Use a limit order.`;
+  } catch (error) {
+    reason = /** @type {Error} */ (error).message;
+  }
+  notify(t`Nothing was sold or cancelled. ${reason}`, 'error');
+  return false;
+}
+
+/**
+ * @param {Services} services
+ * @param {import('./types.js').Terms} terms
+ * @param {bigint} quantity
+ * @param {Order[]} ending the exits, and then their entries.
  * @returns {Promise<bigint>} the quantity that is not known to be sold.
  */
-async function sell({ api, news }, terms, quantity, exits) {
+async function sell({ api, news }, terms, quantity, ending) {
   let unsold = quantity;
+  let boughtSince = 0n;
   try {
-    for (const exit of exits) {
-      const ended = await news.own(end(api, exit), exits);
-      // An exit may have traded while the dialog was open.
-      unsold -= units(ended.filled_quantity) - units(exit.filled_quantity);
+    for (const order of ending) {
+      const ended = await news.own(end(api, order), ending);
+      // The order may have traded while the dialog was open.
+      const filled = units(ended.filled_quantity) - units(order.filled_quantity);
+      if (order.side === 'sell') {
+        unsold -= filled;
+      } else {
+        boughtSince += filled;
+      }
     }
     if (unsold > 0n) {
-      const body = { symbol: terms.symbol, side: 'sell', type: 'market', quantity: text(unsold) };
-      // By default, a bid of the same firm would stop the sale.
-      const sale = await news.own(api.post('/api/v1/orders', { ...body, self_trade_prevention: 'cancel_oldest' }));
+      const sale = await news.own(api.post('/api/v1/orders', marketSale(terms, unsold)));
       unsold -= units(sale.filled_quantity);
       const [message, kind] = outcome(sale, terms);
       notify(message, kind);
@@ -87,7 +119,7 @@ async function sell({ api, news }, terms, quantity, exits) {
   } catch (error) {
     notify(/** @type {Error} */ (error).message, 'error');
   }
-  return unsold;
+  return unsold + boughtSince;
 }
 
 /**

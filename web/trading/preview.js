@@ -57,7 +57,7 @@ export function preview(order, terms, info, book, lastPrice) {
     const notional = times(order.quantity, price);
     return notional + feeOn(notional, worst);
   };
-  const limit = limitOf(order, terms, book, lastPrice);
+  const limit = order.type === 'market' ? marketLimit(order.side, terms, book, lastPrice) : limitOf(order, terms, book, lastPrice);
   const holds = isBuy
     ? { asset: terms.quote, amount: order.quoteAmount ?? (limit === null ? null : cover(heldPrice(order, terms, book, lastPrice))) }
     : { asset: terms.base, amount: order.quantity };
@@ -84,6 +84,17 @@ export function preview(order, terms, info, book, lastPrice) {
 export function heldPrice(order, terms, book, lastPrice) {
   const limit = limitOf(order, terms, book, lastPrice);
   return order.type === 'oco' ? larger(limit, order.stopLimitPrice ?? protectionPrice(terms, 'buy', order.stopPrice)) : limit;
+}
+
+/** A market order's likely protection price. The exchange's reference price is not published, so its target stands in for it. */
+function marketLimit(side, terms, { bids, asks }, lastPrice) {
+  const best = (side === 'buy' ? asks : bids)[0]?.price;
+  if (best === undefined) {
+    return null;
+  }
+  const last = lastPrice ?? best;
+  const notBelowBid = larger(last, bids[0]?.price ?? last);
+  return protectionPrice(terms, side, smaller(notBelowBid, asks[0]?.price ?? notBelowBid));
 }
 
 /** The worst price that an order may trade at; null while that is not known. */

@@ -54,6 +54,10 @@ export async function request(path, options = {}) {
       return await (read ? read(response) : response.json());
     }
     const { error } = await response.json();
+    if (error?.spared_orders) {
+      // A retry would only repeat this outcome of a mass cancel. Api.sweep deals with it.
+      return error;
+    }
     failure = { status: response.status, code: error?.code ?? 'UNKNOWN', message: error?.message };
   } catch {
     // A body that is not JSON was cut off or came from a proxy, so it says nothing about the outcome.

@@ -8,8 +8,8 @@ import { showUntilSaved } from './secrets.js';
 import { t } from './texts.js';
 
 /** Where whoever has a second factor gives a code of it. */
-export const codeField = (id, profile) => profile.second_factor && field(id,
-  profile.passkeys.length > 0 ? t`Code (empty: use a passkey)` : t`Code from your authenticator app, or a recovery code`,
+export const codeField = (id, profile, label = t`Code from your authenticator app, or a recovery code`) => profile.second_factor && field(id,
+  profile.passkeys.length > 0 ? t`Code (empty: use a passkey)` : label,
   { autocomplete: 'one-time-code', required: profile.passkeys.length === 0 });
 
 /** What shows that whoever asks has the second factor: fields of the request. */
@@ -67,14 +67,20 @@ export function passkeys(profile, ask, draw) {
   ];
 }
 
+function turnOff(profile, ask, draw) {
+  const send = async (values) => {
+    await ask('PUT', '/second-factor', await proof(profile, values['off-code'], 'present_code'));
+    box.close();
+    await draw();
+  };
+  const warning = profile.passkeys.length > 0 ? t`The app’s codes will stop working. Your passkeys and recovery codes remain.`
+    : t`The app’s codes and all your recovery codes will stop working. Your password alone will be enough to log in and withdraw.`;
+  const box = dialog(t`Turn off the authenticator app?`, form(t`Turn off`, send, h('p', { class: 'caution' }, warning), codeField('off-code', profile)));
+}
+
 export function authenticatorApp(profile, ask, draw) {
-  if (profile.authenticator_app) {
-    return form(t`Turn off`, async (values) => {
-      await ask('PUT', '/second-factor', await proof(profile, values['present-code'], 'present_code'));
-      await draw();
-    }, h('p', {}, t`Logging in with your password, and withdrawing, need a code from your authenticator app.`), codeField('present-code', profile));
-  }
-  const begin = async (button) => {
+  const isOn = profile.authenticator_app;
+  const begin = async () => {
     try {
       const { secret, uri, qr_path: path, qr_size: size } = await ask('POST', '/second-factor');
       const send = async (values) => {
@@ -83,13 +89,18 @@ export function authenticatorApp(profile, ask, draw) {
         showRecoveryCodes(codes);
         await draw();
       };
-      button.replaceWith(form(t`Turn on`, send,
+      choices.replaceWith(form(isOn ? t`Replace authenticator` : t`Turn on`, send,
+        isOn && h('p', {}, t`Your present app works until you finish. You then get new recovery codes, and the earlier ones stop working.`),
         h('p', {}, t`Scan this code with your authenticator app.`, ' ', h('a', { href: uri }, t`Open the app on this device`)),
         picture({ path, size }, t`QR code for your authenticator app`), h('p', {}, t`Or enter this key in the app:`), h('p', { class: 'address', id: 'totp-secret' }, secret),
-        field('first-code', t`Code from the app`, { autocomplete: 'one-time-code' }), codeField('present-code', profile)));
+        field('first-code', isOn ? t`Code from the new app` : t`Code from the app`, { autocomplete: 'one-time-code' }),
+        codeField('present-code', profile, isOn ? t`Code from the old app, or a recovery code` : undefined)));
     } catch (error) {
       notify(error.message, 'error');
     }
   };
-  return h('button', { type: 'button', id: 'second-factor', onclick: (event) => begin(event.target) }, t`Set up an authenticator app`);
+  const button = h('button', { type: 'button', id: 'second-factor', onclick: begin }, isOn ? t`Replace authenticator` : t`Set up an authenticator app`);
+  const choices = !isOn ? button : h('div', {}, h('p', {}, t`Logging in with your password, and withdrawing, need a code from your authenticator app.`),
+    h('div', { class: 'buttons' }, button, h('button', { type: 'button', id: 'turn-off', onclick: () => turnOff(profile, ask, draw) }, t`Turn off`)));
+  return choices;
 }

@@ -2,7 +2,7 @@
 
 import { dialog } from './dialog.js';
 import { h } from './dom.js';
-import { field, form } from './forms.js';
+import { emailField, field, form } from './forms.js';
 import { people } from './people.js';
 import { t } from './texts.js';
 
@@ -30,6 +30,25 @@ export function showPasswordReset() {
 }
 
 /**
+ * Offers another link in place of one that no longer works.
+ *
+ * @param {string} reason
+ * @param {boolean} offersSignUp for a link that may have been a new user's, to whom a reset sends nothing.
+ */
+export function showNewLinkChoice(reason, offersSignUp) {
+  /** @type {(label: string, open: () => void) => HTMLElement} */
+  const choice = (label, open) => {
+    const onclick = () => {
+      box.close();
+      open();
+    };
+    return h('button', { type: 'button', onclick }, label);
+  };
+  const choices = [choice(t`Reset your password`, showPasswordReset), offersSignUp && choice(t`Sign up`, showSignUp)];
+  const box = dialog(t`Choose a password`, h('p', {}, reason), h('div', { class: 'buttons' }, ...choices));
+}
+
+/**
  * @param {string} title
  * @param {{ reset?: boolean }} options A reset opens no account, so it is no way around the terms.
  * @param {...(Node | false)} content
@@ -41,7 +60,7 @@ function askForLink(title, options, ...content) {
     box.close();
     showSent(message);
   };
-  const email = field('link-email', t`E-mail`, { type: 'email', autocomplete: 'username' });
+  const email = emailField('link-email', t`E-mail`, 'username');
   const box = dialog(title, form(t`Send me a link`, send, email, ...content));
 }
 
@@ -63,10 +82,22 @@ function showSent(message) {
 }
 
 /**
+ * Asks whether a link no longer works. The exchange checks the token before it requires the password.
+ *
+ * @param {string} token
+ */
+export const isExpired = (token) =>
+  people('PUT', '/password', { token }).then(
+    () => false,
+    (error) => error.code === 'LINK_EXPIRED',
+  );
+
+/**
  * @param {string} token from the link.
+ * @param {string | undefined} reason why a new password is needed, unless the user has asked for the link.
  * @param {(account?: string) => void} done gets no account if a second factor is still needed.
  */
-export function showPasswordChoice(token, done) {
+export function showPasswordChoice(token, reason, done) {
   /** @param {Record<string, string>} values */
   const send = async (values) => {
     const { account } = await people('PUT', '/password', { token, password: values['new-password'] });
@@ -78,5 +109,5 @@ export function showPasswordChoice(token, done) {
     autocomplete: 'new-password',
     minlength: 10,
   });
-  const box = dialog(t`Choose a password`, form(t`Log in`, send, password));
+  const box = dialog(t`Choose a password`, reason && h('p', {}, reason), form(t`Log in`, send, password));
 }

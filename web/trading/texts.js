@@ -15,13 +15,22 @@ export const locale = language === 'en' ? undefined : navigator.languages.find((
 /** Among words that run from right to left, a number keeps its sign and its neighbours their order. */
 export const isolated = (value) => (isRightToLeft ? `\u2068${value}\u2069` : value);
 
+/** The gateway keys the translations by Java's `String.hashCode` of the English text. */
+function keyOf(english) {
+  let hash = 0;
+  for (let at = 0; at < english.length; at++) {
+    hash = (Math.imul(hash, 31) + english.charCodeAt(at)) | 0;
+  }
+  return String(hash);
+}
+
 /**
  * The tag of a template that people read. In texts.tsv its values are {0}, {1} and so on. Where one English text needs
  * two translations, a prefix such as "noun|" tells them apart; it is not shown.
  */
 export function t(parts, ...values) {
   const english = parts.reduce((before, part, index) => `${before}{${index - 1}}${part}`);
-  return (texts.get(english) ?? english.replace(/^[a-z]+\|/, '')).replace(/\{(\d)\}/g, (_gap, index) => isolated(values[index]));
+  return (texts.get(keyOf(english)) ?? english.replace(/^[a-z]+\|/, '')).replace(/\{(\d)\}/g, (_gap, index) => isolated(values[index]));
 }
 
 export function chooseLanguage(chosen) {

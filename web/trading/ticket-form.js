@@ -1,6 +1,6 @@
 // What an order form may ask for, and how its answers become a request.
 
-import { ONE, editable, larger, read, show, showIn, smaller, text, times, units } from './decimal.js';
+import { ONE, editable, larger, read, readPrice, show, showIn, smaller, text, times, units } from './decimal.js';
 import { PERSISTENT, isStop } from './exits.js';
 import { t } from './texts.js';
 
@@ -45,7 +45,8 @@ export class FieldError extends Error {
 export function amount(values, field, step, unit) {
   let value;
   try {
-    value = read(values[field]);
+    // Nothing but the typed number says how large a quantity is meant to be, so an ambiguous one is always refused.
+    value = field.endsWith('quantity') ? read(values[field]) : readPrice(values[field], step);
   } catch (error) {
     throw new FieldError(field, error.message);
   }

@@ -1,6 +1,8 @@
 // What the order form says of an order: before, what it would hold and cost; afterwards, what became of it.
 
 import { decimalsOf, money, moneyAtMost, round, show, showIn, text, units } from './decimal.js';
+import { isEndedByExit } from './exits.js';
+import { priceOfLatest } from './fill-price.js';
 import { preview, rebate } from './preview.js';
 import { t } from './texts.js';
 import { TYPES } from './ticket-form.js';
@@ -38,11 +40,24 @@ export function outlook(order, { terms, ticker, book, isLive }, account) {
   return { rows, missing };
 }
 
+/** The decimals that every price of a market is written with; none for a market that is not known. */
+export const priceDecimalsOf = (terms) => decimalsOf(terms?.tick_size ?? '1');
+
+/** A trailing stop's distance; empty for any other order. */
+export function trailingOf(order, priceDecimals) {
+  const { trailing_bps: points, trailing_offset: offset } = order;
+  const distance = points ? `${show(text(units(points) / 100n))} %` : offset && show(offset, priceDecimals);
+  return distance ? t`trailing by ${distance}` : '';
+}
+
 /** What an order is about: each number as it was understood. */
 export function wording(body, terms) {
   const what = body.quote_amount ? t`${terms.base} for ${showIn(body.quote_amount, terms.quote)} ${terms.quote}` : `${body.quantity ? `${show(body.quantity)} ` : ''}${terms.base}`;
-  const priced = body.price ? t`${what} at ${show(body.price)}` : what;
-  return body.stop_price ? t`${priced}, trigger ${show(body.stop_price)}` : priced;
+  const decimals = priceDecimalsOf(terms);
+  const priced = body.price ? t`${what} at ${show(body.price, decimals)}` : what;
+  const triggered = body.stop_price ? t`${priced}, trigger ${show(body.stop_price, decimals)}` : priced;
+  const trailing = trailingOf(body, decimals);
+  return trailing ? t`${triggered}, ${trailing}` : triggered;
 }
 
 /** The same for its button. */
@@ -53,14 +68,21 @@ export function typeName({ type, list_type: list, entry_order_id: entry }) {
   return TYPES[type === 'limit' && list === 'bracket' && entry ? 'take_profit' : type]?.name ?? type;
 }
 
-/** Names an open order, such as "Sell 2 ETH, trigger 2,490 (Stop)". */
-export function describe(order) {
-  const { symbol, side, price, stop_price, remaining_quantity: quantity } = order;
-  return `${action({ side, quantity, price, stop_price }, { base: symbol.split('/')[0] })} (${typeName(order)})`;
+/** Names an open order, such as "Sell 2 ETH, trigger 2,490.00 (Stop)". */
+export function describe(order, terms) {
+  const { side, price, stop_price, remaining_quantity: quantity } = order;
+  return `${action({ side, quantity, price, stop_price }, terms)} (${typeName(order)})`;
 }
 
-export const traded = (side, quantity, base, price) => (side === 'buy'
-  ? t`Bought ${show(quantity)} ${base} at ${show(price)}.` : t`Sold ${show(quantity)} ${base} at ${show(price)}.`);
+/** Reports the latest part of what an order has filled, given as units. */
+export function traded(order, quantity, terms) {
+  const what = `${show(text(quantity))} ${terms.base}`;
+  const latest = priceOfLatest(order, quantity);
+  const decimals = priceDecimalsOf(terms);
+  const price = latest && show(text(terms.tick_size && latest.isAverage ? round(latest.price, decimals) : latest.price), decimals);
+  const priced = !latest ? what : latest.isAverage ? t`${what} at ${price} on average` : t`${what} at ${price}`;
+  return order.side === 'buy' ? t`Bought ${priced}.` : t`Sold ${priced}.`;
+}
 
 const REASONS = {
   user: t`on your request`, mass_cancel: t`on your request`, mass_quote: t`a later quote replaced it`,
@@ -75,20 +97,20 @@ const REASONS = {
 };
 
 /** Why the order, or the rest of it, is gone. */
-export const reasonOf = (order) => REASONS[order.cancel_reason] ?? String(order.cancel_reason ?? order.status).replaceAll('_', ' ');
+export const reasonOf = (order) => (isEndedByExit(order) ? t`one of its exits traded or ended`
+  : REASONS[order.cancel_reason] ?? String(order.cancel_reason ?? order.status).replaceAll('_', ' '));
 
 /** What became of an order that was just placed: in words, and whether that is a success. */
 export function outcome(order, terms) {
   const isOver = order.status === 'cancelled' || order.status === 'expired';
   if (order.triggered_at && !order.price && !isOver && order.status !== 'filled') {
     // It waits outside the book; the bell says for what quantity.
-    return [t`${typeName(order)} triggered at ${show(order.stop_price)}.`, 'warn'];
+    return [t`${typeName(order)} triggered at ${show(order.stop_price, priceDecimalsOf(terms))}.`, 'warn'];
   }
   if (units(order.filled_quantity) > 0n) {
     const rest = isOver ? t`The rest was cancelled: ${reasonOf(order)}.`
       : order.status === 'partially_filled' ? t`${show(order.remaining_quantity)} remain in the book.` : '';
-    const average = text(round(units(order.average_price), decimalsOf(terms.tick_size)));
-    return [`${traded(order.side, order.filled_quantity, terms.base, average)} ${rest}`.trim(), isOver ? 'warn' : 'done'];
+    return [`${traded(order, units(order.filled_quantity), terms)} ${rest}`.trim(), isOver ? 'warn' : 'done'];
   }
   return isOver ? [t`Nothing filled: ${reasonOf(order)}.`, 'warn']
     : [order.waiting_for_trigger ? t`Order ${order.order_id} is waiting for its trigger.` : t`Order ${order.order_id} is in the book.`, 'done'];

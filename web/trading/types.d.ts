@@ -36,8 +36,11 @@ export interface Payment {
   time: string;
   asset: string;
   amount: string;
+  fee?: string;
   status: string;
   reason?: string;
+  cancel_requested?: boolean;
+  signed?: boolean;
   network?: string;
   address?: string;
   beneficiary?: string;
@@ -47,6 +50,25 @@ export interface Payment {
   transaction_url?: string;
   confirmations?: number;
   required_confirmations?: number;
+}
+
+export interface LedgerEntry {
+  asset: string;
+  amount: string;
+  kind: string;
+  time: string;
+  symbol?: string;
+  trade_id?: string;
+  deposit_id?: string;
+  withdrawal_id?: string;
+  reference?: string;
+  label?: string;
+  address?: string;
+  beneficiary?: string;
+  network?: string;
+  transaction_id?: string;
+  counter_account?: string;
+  counter_account_name?: string;
 }
 
 export interface Level {
@@ -82,6 +104,17 @@ export interface Order {
   remaining_quantity: string;
   price?: string | null;
   stop_price?: string;
+  average_price?: string | null;
+  fills?: { price: string; quantity: string }[];
+  fills_pending?: boolean;
+  time_in_force?: string;
+  expire_time?: string;
+  display_quantity?: string;
+  trailing_offset?: string;
+  trailing_bps?: string;
+  post_only?: boolean;
+  reduce_only?: boolean;
+  list_type?: string;
   persistent?: boolean;
   linked_order_id?: string;
   entry_order_id?: string;

@@ -1,6 +1,5 @@
 // The dialog that sends money out: it says what was understood, and asks once before the money is gone.
 
-import { allowedAddresses } from './address-book.js';
 import { bankCodeOf, splitBankCode, withBankCode } from './bank-codes.js';
 import { isToBank, unitNote } from './bank.js';
 import { exchangeClock } from './clock.js';
@@ -8,13 +7,11 @@ import { DECIMALS, editable, read, showIn, text, units } from './decimal.js';
 import { h, notify, write } from './dom.js';
 import { confirmed, dialog } from './dialog.js';
 import { people } from './people.js';
+import { savedAddresses } from './saved-addresses.js';
 import { codeField, proof } from './second-factor.js';
 import { t } from './texts.js';
+import { allowanceOf } from './withdrawal-allowance.js';
 import { watchWithdrawal } from './withdrawal-lookup.js';
-
-/** Whoever has an address book chooses from it. Without an answer one types: what may be paid is decided elsewhere. */
-const allowedFor = (person, asset) => (person
-  ? allowedAddresses((method, path) => people(method, path, undefined, person), asset).catch(() => null) : null);
 
 /** Replaces the form after a lost response: sending it again could pay twice. */
 async function showOutcome(search, { amount, asset }) {
@@ -50,15 +47,15 @@ export async function withdraw(asset, { api, account, session, news }) {
     notify(t`${asset} withdrawals are closed at the moment.`, 'error');
     return;
   }
-  const allowed = await allowedFor(session.person, asset);
-  if (allowed?.length === 0) {
+  const [saved, today] = await Promise.all([savedAddresses(session.person, asset),
+    rules.daily_limit ? api.get(`/api/v1/account/withdrawal-limit?asset=${asset}`).catch(() => null) : null]);
+  if (saved.isRestricted && saved.entries.length === 0) {
     notify(t`Your address book has no valid ${asset} address yet. Add one under Security and API keys.`, 'error');
     return;
   }
   const isBank = facts.networks?.length === 0 && isToBank(asset);
   const bankCode = isBank && rules.beneficiary && bankCodeOf(asset);
-  const rest = account.available(asset) - units(rules.fee);
-  const most = text(rest > 0n ? rest : 0n);
+  const allowance = allowanceOf(asset, account.available(asset), rules, today);
   const chosen = () => (networks.length > 1 ? networks.find(({ network }) => network === form.elements.network.value) : networks[0]);
   /** A token may have fewer decimals than a balance. Until a network is chosen, the fewest count. */
   const decimals = () => Math.min(facts.decimals ?? DECIMALS, ...(chosen() ? [chosen()] : networks).map((network) => network.decimals));
@@ -68,8 +65,8 @@ export async function withdraw(asset, { api, account, session, news }) {
 
   const understood = ({ elements }) => {
     const amount = read(elements.amount.value);
-    if (amount > rest) {
-      throw new Error(t`You can withdraw at most ${showIn(most, asset)} ${asset}.`);
+    if (amount > allowance.most) {
+      throw new Error(allowance.excess);
     }
     if (amount < units(rules.minimum)) {
       throw new Error(t`The smallest withdrawal is ${showIn(rules.minimum, asset)} ${asset}.`);
@@ -119,12 +116,7 @@ export async function withdraw(asset, { api, account, session, news }) {
       elements.beneficiary.focus();
       throw new Error(t`Enter the name of the bank account’s holder.`);
     }
-    try {
-      return withBankCode(bankCode, { address, holder, code: elements['bank-code']?.value ?? '' });
-    } catch (error) {
-      elements['bank-code'].focus();
-      throw error;
-    }
+    return withBankCode(bankCode, { address, holder, code: elements['bank-code']?.value ?? '' });
   };
 
   const send = async (event) => {
@@ -159,33 +151,44 @@ export async function withdraw(asset, { api, account, session, news }) {
     return h('div', { class: 'field' }, h('label', { for: control.id }, label), h('div', { class: 'control' }, control, beside));
   };
   const takeAll = () => {
-    form.elements.amount.value = editable(text(payable(units(most))));
+    form.elements.amount.value = editable(text(payable(allowance.most)));
     say();
   };
   /** An entry of the address book brings its beneficiary and its bank's code along. */
-  const takeBeneficiary = () => {
-    if (allowed && rules.beneficiary) {
-      const { holder, code } = splitBankCode(bankCode, allowed[form.elements.address.selectedIndex].beneficiary ?? '');
+  const takeBeneficiary = (entry) => {
+    if (rules.beneficiary) {
+      const { holder, code } = splitBankCode(bankCode, entry?.beneficiary ?? '');
       form.elements.beneficiary.value = holder;
       if (bankCode) {
         form.elements['bank-code'].value = code;
       }
     }
   };
+  const takeSaved = ({ target }) => {
+    const entry = saved.entries[target.selectedIndex - 1];
+    form.elements.address.value = entry?.address ?? '';
+    takeBeneficiary(entry);
+  };
+  /** An address that has been edited must not stay under the label of a saved one. */
+  const leaveSaved = () => form.elements.saved && (form.elements.saved.selectedIndex = 0);
+  const savedOptions = saved.entries.map(({ label, address }) => h('option', { value: address }, `${label}: ${address}`));
   const form = h('form', { onsubmit: send, oninput: say, novalidate: true, autocomplete: 'off' },
     // None is chosen beforehand: the same address exists on each, and what goes to the wrong one may be lost.
     networks.length > 1 && field('network', t`Network`, h('select', { onchange: say }, h('option', { value: '' }, t`Choose…`),
       ...networks.map(({ network }) => h('option', { value: network }, network)))),
-    field('amount', t`Amount (at most ${showIn(most, asset)})`, h('input', { inputmode: 'decimal' }), h('button', { type: 'button', onclick: takeAll }, t`Max`)),
-    field('address', isBank ? t`IBAN or account number` : t`Address`, allowed
-      ? h('select', { onchange: takeBeneficiary }, ...allowed.map(({ label, address }) => h('option', { value: address }, `${label}: ${address}`)))
-      : h('input', { spellcheck: 'false' })),
-    bankCode && field('bank-code', bankCode.label, h('input', { inputmode: 'numeric', dir: 'ltr' })),
+    field('amount', t`Amount (at most ${showIn(text(allowance.most), asset)})`, h('input', { inputmode: 'decimal' }), h('button', { type: 'button', onclick: takeAll }, t`Max`)),
+    allowance.note && h('p', { class: 'hint', id: 'withdraw-limit' }, allowance.note),
+    !saved.isRestricted && savedOptions.length > 0
+      && field('saved', t`Saved addresses`, h('select', { onchange: takeSaved }, h('option', { value: '' }, t`Choose…`), ...savedOptions)),
+    field('address', isBank ? t`IBAN or account number` : t`Address`, saved.isRestricted
+      ? h('select', { onchange: ({ target }) => takeBeneficiary(saved.entries[target.selectedIndex]) }, ...savedOptions)
+      : h('input', { spellcheck: 'false', oninput: leaveSaved })),
+    bankCode && field('bank-code', bankCode.label, h('input', { spellcheck: 'false', dir: 'ltr' })),
     rules.beneficiary && field('beneficiary', isBank ? t`Beneficiary` : t`Beneficiary, for a bank account`, h('input', { maxlength: 140, dir: 'auto', autocomplete: 'name' })),
     h('p', { class: 'hint' }, networks.length === 1 && t`It is sent on the network ${networks[0].network}.`, ' ',
       t`The fee of ${showIn(rules.fee, asset)} ${asset} is added. The minimum is ${showIn(rules.minimum, asset)}. Funds sent to a wrong address are lost.`, ' ', unitNote(facts)),
     codeField('withdraw-code', profile), problem, submit);
-  takeBeneficiary();
+  takeBeneficiary(saved.isRestricted ? saved.entries[0] : undefined);
   say();
   const box = dialog(t`Withdraw ${asset}`, form);
 }

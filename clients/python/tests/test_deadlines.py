@@ -18,6 +18,7 @@ HOUR = 3600
 KEY: dict[str, Any] = {"key": 1, "secret": "0" * 64, "timeout": 600}
 DONE: Reply = 200, {"cancelled_orders": 0}
 LOST = refusal(504, "IN_DOUBT")
+SPARED: Reply = (401, {"error": {"code": "STALE_TIMESTAMP", "message": "", "cancelled_orders": 1, "spared_orders": 2}})
 real_time = time.time
 
 
@@ -78,12 +79,19 @@ class DeadlineTest(unittest.TestCase):
         self.client.get_time()
         self.start += 60
         self.clock_error = -60
-        self.after(0, (200, {"cancelled_orders": 1, "spared_orders": 2}))
+        self.after(0, SPARED)
         self.after(0, (200, {"cancelled_orders": 2}))
         self.assertEqual(self.client.cancel_all_orders(symbol=SYMBOL), {"cancelled_orders": 3})
-        self.after(11, (200, {"cancelled_orders": 1, "spared_orders": 2}))
-        self.client.cancel_all_orders(symbol=SYMBOL)
-        self.assertEqual(self.attempts, [("DELETE", -60), ("DELETE", 0), ("DELETE", 0)])
+        self.assertEqual(self.attempts, [("DELETE", -60), ("DELETE", 0)])
+
+    def test_fails_with_both_counts_if_a_delayed_cancel_has_spared_orders(self) -> None:
+        from_older_gateway: Reply = (200, {"cancelled_orders": 1, "spared_orders": 2})
+        for reply in SPARED, from_older_gateway:
+            self.after(11, reply)
+            with self.assertRaisesRegex(ExchangeError, "^STALE_TIMESTAMP") as raised:
+                self.client.cancel_all_orders(symbol=SYMBOL)
+            self.assertEqual((raised.exception.cancelled_orders, raised.exception.spared_orders), (1, 2))
+        self.assertEqual(self.attempts, [("DELETE", 0), ("DELETE", 11)])
 
     def test_does_not_retry_for_longer_when_the_clock_is_set_back(self) -> None:
         self.after(8, LOST, clock_step=-8)

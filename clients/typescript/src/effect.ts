@@ -4,6 +4,7 @@ const ORDERS = "/api/v1/orders";
 const QUOTES = "/api/v1/quotes/";
 const KILL_SWITCH = "/api/v1/account/kill-switch";
 const TIMER = "/api/v1/account/cancel-all-after";
+const WITHDRAWALS = "/api/v1/account/withdrawals/";
 
 type Entry = { op?: unknown; symbol?: unknown; side?: unknown; client_order_id?: unknown; stop_client_order_id?: unknown };
 type Body = Entry & { orders?: unknown; bids?: unknown[]; asks?: unknown[] };
@@ -30,6 +31,8 @@ export class Effect {
       this.#readCancel(path, parameters);
     } else if (method === "POST" && [ORDERS, `${ORDERS}/oco`, `${ORDERS}/batch`].includes(path)) {
       this.#readOrders(Array.isArray(body.orders) ? body.orders : [body]);
+    } else if (path.startsWith(WITHDRAWALS) && method === "DELETE") {
+      this.reducesRisk = true;
     } else if (method === "POST" && path === KILL_SWITCH) {
       this.reducesRisk = true;
       this.#ends.push(label("", ""));

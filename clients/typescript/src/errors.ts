@@ -9,6 +9,10 @@ export class ExchangeError extends Error {
   /** The id of the request's order, or one for each entry of a batch. */
   clientOrderIds: (string | undefined)[] = [];
   retryAfterMs = 0;
+  /** How many orders a late mass cancel has ended. */
+  cancelledOrders?: number;
+  /** How many orders a late mass cancel has left open. */
+  sparedOrders?: number;
 
   constructor(code: string, message: string, status = 0, requestId?: string) {
     super(`${code}: ${message}`);

@@ -30,6 +30,8 @@ export async function transmit(url: string, path: string, init: RequestInit, tim
     attempt.abort();
   }
   if (response.ok || (path === "/health" && content.status)) return content;
+  // A retry would only repeat this outcome. Request.result throws it, unless a new cancel ends the rest.
+  if (content.error?.spared_orders) return content.error;
   const error = new ExchangeError(
     content.error?.code ?? `HTTP_${response.status}`,
     content.error?.message ?? `${url} did not answer as an exchange does`,

@@ -33,7 +33,7 @@ export type Response = {
   timestamp?: number;
   warning?: string;
   results?: { status?: number; error?: { code?: string; message?: string; client_order_id?: string } }[];
-  error?: { code?: string; message?: string };
+  error?: { code?: string; message?: string; spared_orders?: number };
 };
 
 export class Request {
@@ -125,6 +125,16 @@ export class Request {
     return this.effect.isCancel && Boolean(response.spared_orders) && this.stamped.ageMs < VALID_MS;
   }
 
+  /** Returns the last response, unless it is that of a mass cancel that has left orders open. */
+  result(response: Response): Response {
+    if (!this.effect.isCancel || !response.spared_orders) return response;
+    const counts = `cancelled_orders ${response.cancelled_orders}, spared_orders ${response.spared_orders}`;
+    const error = new ExchangeError(STALE, `this late cancel has left newer orders open (${counts}): send it again`, 401);
+    error.cancelledOrders = response.cancelled_orders;
+    error.sparedOrders = response.spared_orders;
+    throw this.#identify(error);
+  }
+
   /** The error to throw after the last attempt. */
   failure(last: ExchangeError): ExchangeError {
     let error = last;
@@ -134,6 +144,10 @@ export class Request {
     } else if (this.#wasLate(last)) {
       error = new ExchangeError(EXPIRED, "this reached the exchange too late, and had no effect", 503, last.requestId);
     }
+    return this.#identify(error);
+  }
+
+  #identify(error: ExchangeError): ExchangeError {
     error.requestId ??= this.headers.get("X-Request-Id")!;
     error.idempotencyKey = this.idempotencyKey;
     error.clientOrderIds = this.#clientOrderIds;

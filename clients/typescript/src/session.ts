@@ -116,8 +116,8 @@ export class Session {
         await this.#measureClock(call.signal);
         response = await this.#performAnew(request, response, options, call.signal);
       }
-      if (isInOrder || !request.effect.isSweeping) return response as T;
-      return (await this.#cancelAgain(request, sending, response, options, call.signal)) as T;
+      if (isInOrder || !request.effect.isSweeping) return request.result(response) as T;
+      return request.result(await this.#cancelAgain(request, sending, response, options, call.signal)) as T;
     } finally {
       this.#requests.delete(request);
       call.abort();

@@ -54,6 +54,7 @@ describe("the command line", () => {
     const placed = JSON.parse((await unidatum(...PLACE, "--allow", "trade")).text);
     assert.deepEqual([placed.post_only, await openOrders()], [true, [placed.order_id]]);
     assert.match((await unidatum("withdraw", "--asset=DEC", "--amount=1", "--address=x", "--allow=trade")).text, /add --allow withdraw/);
+    assert.match((await unidatum("cancel-withdrawal", "--id=1", "--allow=trade")).text, /add --allow withdraw/);
   });
 
   it("reports a batch's outcome in its exit status", async (test) => {
@@ -128,9 +129,14 @@ describe("the MCP server", () => {
       ["delete_webhook", "list_webhooks", "pause_webhook", "replay_webhook", "resume_webhook", "test_webhook"]);
   });
 
+  it("cancels withdrawals when it is allowed to withdraw", async (test) => {
+    const { call } = await mcp(test, "--allow", "withdraw");
+    assert.match((await call("cancel_withdrawal", { id: "999999999" })).result.content[0].text, /^UNKNOWN_WITHDRAWAL/);
+  });
+
   it("trades when it is allowed to, but does not withdraw", async (test) => {
     const { tools, call } = await mcp(test, "--allow", "trade");
-    assert.ok(!tools.some((tool) => tool.name === "withdraw"));
+    assert.ok(!tools.some((tool) => ["withdraw", "cancel_withdrawal"].includes(tool.name)));
     const placed = JSON.parse((await call("place_order", bid)).result.content[0].text);
     const { result } = await call("place_order", { ...bid, symbol: "NO/USD" });
     assert.deepEqual([result.isError, result.content[0].text.split(":")[0]], [true, "UNKNOWN_SYMBOL"]);

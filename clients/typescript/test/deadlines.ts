@@ -8,6 +8,7 @@ const HOUR = 3600;
 type Reply = [status: number, body: object];
 const refusal = (status: number, code: string): Reply => [status, { error: { code } }];
 const DONE: Reply = [200, { cancelled_orders: 0 }];
+const SPARED: Reply = [401, { error: { code: "STALE_TIMESTAMP", message: "", cancelled_orders: 1, spared_orders: 2 } }];
 const LOST = refusal(504, "IN_DOUBT");
 
 /** Starts an exchange whose time passes only with its `steps`. Times are in seconds from the start of the test. */
@@ -72,11 +73,19 @@ describe("the time of a request", () => {
     await client.getTime();
     world.start += 60;
     world.clockError = -60;
-    const sparing: Reply = [200, { cancelled_orders: 1, spared_orders: 2 }];
-    world.steps.push([0, sparing], [0, [200, { cancelled_orders: 2 }]], [11, sparing]);
+    world.steps.push([0, SPARED], [0, [200, { cancelled_orders: 2 }]]);
     assert.deepEqual(await client.cancelAllOrders({ symbol }), { cancelled_orders: 3 });
-    await client.cancelAllOrders({ symbol });
-    assert.deepEqual(world.attempts, ["DELETE -60", "DELETE 0", "DELETE 0"]);
+    assert.deepEqual(world.attempts, ["DELETE -60", "DELETE 0"]);
+  });
+
+  it("fails a delayed cancel that has spared orders, with both counts", async (test) => {
+    const { world, client } = await timed(test);
+    const fromOlderGateway: Reply = [200, { cancelled_orders: 1, spared_orders: 2 }];
+    for (const reply of [SPARED, fromOlderGateway]) {
+      world.steps.push([11, reply]);
+      await assert.rejects(client.cancelAllOrders({ symbol }), { code: "STALE_TIMESTAMP", cancelledOrders: 1, sparedOrders: 2 });
+    }
+    assert.deepEqual(world.attempts, ["DELETE 0", "DELETE 11"]);
   });
 
   it("is not renewed for longer when the clock is set back", async (test) => {

@@ -73,15 +73,15 @@ class InstallTest(unittest.TestCase):
         self.assertIn("failoverQuorum: true", (self.folder / "manifests").read_text())
 
     def test_changes_nothing_beside_a_node_that_is_too_old(self) -> None:
-        (self.folder / "health").write_text('{"status":"DEGRADED","encodingVersion":10,"knownEncodingVersion":10}')
+        (self.folder / "health").write_text('{"status":"DEGRADED","encodingVersion":12,"knownEncodingVersion":12}')
         problem, done = self.install()
         self.assertIn("exchange-node-2 is too old", problem)
-        self.assertIn("upgrade to 0.4.0 first", problem)
+        self.assertIn("upgrade to 0.6.0 first", problem)
         self.assertEqual(done, [])
 
     def test_upgrades_recent_nodes_whose_data_is_old(self) -> None:
         (self.folder / "health").write_text(
-            '{"status":"UP","role":"FOLLOWER","lastSequence":7,"encodingVersion":3,"knownEncodingVersion":11}'
+            '{"status":"UP","role":"FOLLOWER","lastSequence":7,"encodingVersion":3,"knownEncodingVersion":13}'
         )
         self.assertEqual(self.install()[0], "")
 

@@ -42,14 +42,14 @@
   delay: 3
   failed_when: false
 
-# A build is recognised by the newest encoding version that it knows, which is 11 for 0.4.0. Silence proves nothing.
+# A build is recognised by the newest encoding version that it knows, which is 13 for 0.6.0. Silence proves nothing.
 - name: Refuse a rolling upgrade from a build that is too old
   assert:
-    that: node.json.knownEncodingVersion >= 11
+    that: node.json.knownEncodingVersion >= 13
     fail_msg: >-
       The node on {{ address }} is too old to run beside this build, so nothing was changed.
-      A rolling upgrade starts from 0.4.0 or 0.5.0. Stop every process of the exchange before you upgrade, or upgrade to
-      0.4.0 first: see 'exchange manual upgrade#older-builds'
+      A rolling upgrade starts from 0.6.0. Stop every process of the exchange before you upgrade, or upgrade to
+      0.6.0 first: see 'exchange manual upgrade#older-builds'
     quiet: true
   when: node.json.knownEncodingVersion is defined
 

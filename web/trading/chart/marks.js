@@ -9,19 +9,35 @@ import { changeableFields, hasTrigger } from '../exits.js';
 import { change, place } from '../orders.js';
 import { isolated, t } from '../texts.js';
 import { amount } from '../ticket-form.js';
-import { action, typeName } from '../ticket-words.js';
+import { action, trailingOf, typeName } from '../ticket-words.js';
+import { spread } from './spread.js';
 
 /** Of a market maker's thousands, those next to the last price. */
 const MAX_ORDERS = 12;
 const DRAG_PX = 4;
 const LABEL_PX = 22;
 const LEGEND_PX = 52;
+/** The width of the stroke from a line to its tag, --leader-width in chart.css. */
+const LEADER_PX = 20;
 
 const fieldOf = (order) => (hasTrigger(order) || !order.price ? 'stop_price' : 'price');
 
-function labelOf(order) {
-  return [`${SIDES[order.side]} ${narrow(order.remaining_quantity)}`, typeName(order), order.waiting_for_entry && t`inactive`,
+function labelOf(order, { priceDecimals }) {
+  return [`${SIDES[order.side]} ${narrow(order.remaining_quantity)}`, trailingOf(order, priceDecimals) || typeName(order), order.waiting_for_entry && t`inactive`,
     order.triggered_at && t`triggered`].filter(Boolean).join(' · ');
+}
+
+/** Gives each mark the `shift` of its label and tag. The last price has no label, so it can share a row with an equal price. */
+function shiftApart(marks, height) {
+  const last = marks.find(({ key }) => key === 'last');
+  const twin = last && marks.find((mark) => mark !== last && units(mark.price) === units(last.price));
+  const rows = marks.filter((mark) => !twin || mark !== last).sort((a, b) => a.y - b.y);
+  const room = { top: LABEL_PX / 2, bottom: height - LABEL_PX / 2, gap: LABEL_PX };
+  spread(rows.map(({ y }) => y), Math.max(0, rows.indexOf(twin ?? last)), room).forEach((y, index) => (rows[index].shift = y - rows[index].y));
+  if (twin) {
+    last.shift = twin.shift;
+    twin.kind += ' at-last';
+  }
 }
 
 export class Marks {
@@ -42,7 +58,7 @@ export class Marks {
   }
 
   isFixed(order) {
-    return changeableFields(order, this.page.account.orders).length === 0;
+    return !changeableFields(order, this.page.account.orders).includes(fieldOf(order));
   }
 
   chooseOrders() {
@@ -61,10 +77,10 @@ export class Marks {
       position && { key: 'entry', kind: 'entry', price: position.entry,
         label: `${t`Entry price`} ${show(position.entry, market.terms.priceDecimals)} · ${t`P&L`} `
           + isolated(`${signed(position.unrealised_pnl, market.terms.quote)} ${market.terms.quote}`) },
-      ...this.orders.map((order) => ({ key: `${order.order_id} ${this.isFixed(order)}`, order,
+      ...this.orders.map((order) => ({ key: order.order_id, order,
         kind: `order ${order.side}${this.isFixed(order) ? ' fixed' : ''}${order.waiting_for_entry ? ' inactive' : ''}`,
         price: this.drag?.id === order.order_id ? text(this.drag.price) : order[fieldOf(order)],
-        label: labelOf(order) })),
+        label: labelOf(order, market.terms) })),
       { key: 'last', kind: `last ${Number(candle.close) >= Number(candle.open) ? 'buy' : 'sell'}`, price: market.lastPrice ?? candle.close },
     ].filter(Boolean);
   }
@@ -77,16 +93,20 @@ export class Marks {
     // The next order beyond each edge stays within reach.
     const beyond = (isOut, edge) => marks.filter((mark) => mark.order && isOut(mark.y)).slice(0, 1).map((mark) => ({ ...mark, y: edge, isOut: true }));
     const all = [...shown, ...beyond((y) => y < 0, LEGEND_PX), ...beyond((y) => y > height, height - LABEL_PX / 2)];
+    shiftApart(all, height);
     // A row that moves in the page loses the pointer that drags it, so their order is fixed.
     all.sort((a, b) => (a.key < b.key ? -1 : 1));
-    reconcile(this.lines, all, ({ key }) => key, (mark) => this.line(mark), (line, { kind, y, price, label, order, isOut }) => {
+    reconcile(this.lines, all, ({ key }) => key, (mark) => this.line(mark), (line, { kind, y, shift, price, label, order, isOut }) => {
       line.order = order;
       line.isOut = isOut;
-      if (order && !this.isFixed(order)) {
-        line.firstChild.firstChild.title = isOut ? t`Change order ${order.order_id}` : t`Drag to move this order, click to change it`;
+      if (order) {
+        line.firstChild.firstChild.title = isOut || this.isFixed(order) ? t`Change order ${order.order_id}` : t`Drag to move this order, click to change it`;
       }
       line.className = `mark ${kind}${isOut ? ' out' : ''}`;
       line.style.top = `${y}px`;
+      line.style.setProperty('--shift', `${shift}px`);
+      line.style.setProperty('--leader', `${Math.hypot(LEADER_PX, shift)}px`);
+      line.style.setProperty('--slope', `${Math.atan2(shift, LEADER_PX)}rad`);
       write(line.lastChild, show(price, market.terms.priceDecimals));
       write(line.firstChild.firstChild, isOut ? `${y === LEGEND_PX ? '↑' : '↓'} ${label} · ${line.lastChild.textContent}` : label ?? '');
     });
@@ -96,7 +116,7 @@ export class Marks {
     if (!order) {
       return h('div', {}, h('div', { class: 'label', dir: document.dir }, h('span')), h('span', { class: 'tag' }));
     }
-    const grip = this.isFixed(order) ? h('span') : h('button', { type: 'button' });
+    const grip = h('button', { type: 'button' });
     const line = h('div', { onpointerdown: (event) => this.grab(event, line, grip) }, h('div', { class: 'label', dir: document.dir }, grip,
       h('button', { type: 'button', 'aria-label': t`Cancel order ${order.order_id}`, onclick: () => cancel(this.page, line.order) }, '×')),
     h('span', { class: 'tag' }));
@@ -107,7 +127,7 @@ export class Marks {
   grab(event, line, grip) {
     const { order } = line;
     // A trailing stop moves by itself, and a line that is pinned to an edge is not at its price.
-    const canMove = changeableFields(order, this.page.account.orders).includes(fieldOf(order)) && !line.isOut;
+    const canMove = !this.isFixed(order) && !line.isOut;
     if (event.button !== 0 || event.target.matches('[aria-label]') || !canMove || this.drag) {
       return;
     }
@@ -138,8 +158,7 @@ export class Marks {
   }
 
   async move(order, price) {
-    const { book, terms } = this.page.market;
-    const trades = !hasTrigger(order) && !order.waiting_for_entry && (order.side === 'buy' ? price >= book.asks[0]?.price : price <= book.bids[0]?.price);
+    const { terms } = this.page.market;
     const shown = show(text(price), terms.priceDecimals);
     const changes = { [fieldOf(order)]: price };
     if (hasTrigger(order) && order.price) {
@@ -151,9 +170,7 @@ export class Marks {
       }
     }
     try {
-      if (await change(this.page, order, changes, t`Move to ${shown}`, ...(trades ? [t`At this price the order would execute at once.`] : []))) {
-        notify(t`Order ${order.order_id} was moved to ${shown}.`, 'done');
-      }
+      await change(this.page, order, changes, t`Move to ${shown}`);
     } catch (error) {
       notify(error.message, 'error');
     }

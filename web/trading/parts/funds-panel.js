@@ -1,12 +1,13 @@
 // Balances, and money on its way in and out.
 
 import { isEmpty, listed } from '../balances.js';
+import { cancelWithdrawal } from '../cancel-withdrawal.js';
 import { assetColumn, balanceColumn } from '../columns.js';
 import { money, text, units } from '../decimal.js';
 import { deposit } from '../deposit.js';
 import { Part, h, write } from '../dom.js';
 import { go } from '../navigation.js';
-import { PAYMENT_KIND, asPayment, isInProgress, paymentColumns, paymentKey } from '../payments.js';
+import { asPayment, isInProgress, paymentColumns, paymentKey } from '../payments.js';
 import { currencyOf, valueNow } from '../portfolio.js';
 import { recall, remember } from '../store.js';
 import { Table } from '../table.js';
@@ -21,8 +22,8 @@ const NOTHING = { available: '0', held: '0', total: '0' };
 const card = (id, title, tools, ...content) =>
   h('div', { id, class: 'card' }, h('div', { class: 'title' }, h('h3', {}, title), tools), ...content);
 
-function paymentsCard(id, title, link) {
-  const table = new Table(title, paymentColumns(PAYMENT_KIND), paymentKey);
+function paymentsCard(id, title, cancel, link) {
+  const table = new Table(title, paymentColumns(cancel), paymentKey);
   const element = card(id, title, link, table.element);
   element.classList.add('cards');
   return { element, show(payments) {
@@ -48,8 +49,9 @@ export class FundsPanel extends Part {
     } });
     const tools = h('div', { class: 'tools' }, h('label', { class: 'check' }, this.showsEmpty, t`Show zero balances`), this.search);
     this.problem = h('p', { class: 'hint' });
-    this.pending = paymentsCard('pending-funds', t`In progress`);
-    this.past = paymentsCard('past-funds', t`Deposits and withdrawals`, h('a', { href: '#/history/deposits' }, t`History`));
+    const cancel = (withdrawal) => cancelWithdrawal(this, withdrawal);
+    this.pending = paymentsCard('pending-funds', t`In progress`, cancel);
+    this.past = paymentsCard('past-funds', t`Deposits and withdrawals`, cancel, h('a', { href: '#/history/deposits' }, t`History`));
     this.append(this.pending.element, card('balances', t`Balances`, tools, this.balances.element, this.problem), this.past.element);
     this.watch(account, 'change funds');
     this.watch(market, 'ticker symbols assets');

@@ -1,10 +1,11 @@
 // One list of the history page: its records in the chosen period, as far back as they go, and as a file.
 
+import { cancelWithdrawal } from '../cancel-withdrawal.js';
 import { ENTRIES, KINDS, SIDES, closedOrderColumns, fillColumns } from '../columns.js';
 import { Part, h, options } from '../dom.js';
 import { download, fileButton, fileName, saveRows } from '../download.js';
 import { STATE_NAMES } from '../market-state.js';
-import { asPayment, paymentColumns, paymentKey } from '../payments.js';
+import { asPayment, depositColumns, paymentKey, withdrawalColumns } from '../payments.js';
 import { askFor, isBefore, isReversed, isWithin, queryOf } from '../period.js';
 import { Table } from '../table.js';
 import { t } from '../texts.js';
@@ -17,7 +18,7 @@ const MAX_FILE_PAGES = 500;
 
 const BY_SIDE = { field: 'side', label: t`Side`, all: t`Both sides`, names: SIDES };
 /** The exchange does not filter these lists by period, so the page does. */
-const payments = (label, name) => ({ label, path: `/api/v1/account/${name}?`, columns: () => paymentColumns(), keyOf: paymentKey, file: name, isPayments: true });
+const payments = (label, name, columns) => ({ label, path: `/api/v1/account/${name}?`, columns, keyOf: paymentKey, file: name, isPayments: true });
 const LISTS = {
   orders: { label: t`Order history`, path: '/api/v1/orders?status=closed&', most: 500, columns: closedOrderColumns, keyOf: (order) => order.order_id, of: 'symbol', by: BY_SIDE,
     fields: 'order_id created_at updated_at symbol side type time_in_force price stop_price quantity filled_quantity average_price fee status cancel_reason client_order_id' },
@@ -26,8 +27,8 @@ const LISTS = {
   entries: { label: t`Ledger`, path: '/api/v1/account/ledger?', most: 1_000, columns: () => ENTRIES, keyOf: (entry) => `${entry.sequence} ${entry.entry}`, of: 'asset',
     by: { field: 'kind', label: t`Type`, all: t`All types`, names: KINDS },
     file: 'statement' },
-  deposits: payments(t`Deposits`, 'deposits'),
-  withdrawals: payments(t`Withdrawals`, 'withdrawals'),
+  deposits: payments(t`Deposits`, 'deposits', depositColumns),
+  withdrawals: payments(t`Withdrawals`, 'withdrawals', (_market, cancel) => withdrawalColumns(cancel)),
 };
 
 /** @param {{ to: string }} archived */
@@ -44,7 +45,8 @@ export class HistoryPanel extends Part {
     const onchange = () => this.restart();
     this.of = list.of && h('select', { name: list.of, 'aria-label': list.of === 'asset' ? t`Asset` : t`Market`, onchange });
     this.by = list.by && h('select', { name: list.by.field, 'aria-label': list.by.label, onchange }, ...options({ '': list.by.all, ...list.by.names }));
-    this.table = new Table(list.label, list.columns(market), list.keyOf);
+    const cancel = (withdrawal) => cancelWithdrawal(this, withdrawal).then((isSent) => isSent && this.ask());
+    this.table = new Table(list.label, list.columns(market, cancel), list.keyOf);
     this.more = h('button', { type: 'button', class: 'small older', onclick: () => this.ask(this.next) }, t`Show older ones`);
     this.note = h('p', { class: 'hint' });
     this.table.element.append(this.more, this.note);

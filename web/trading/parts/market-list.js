@@ -40,6 +40,7 @@ export class MarketTable extends Part {
     this.empty = h('p', { class: 'empty' });
     this.append(this.groups, h('div', { class: 'scroll' }, h('table', {}, h('thead', {}, h('tr', {}, h('td'), ...this.heads)), this.rows), this.empty));
     this.watch(this.market, 'symbol symbols assets ticker choice');
+    this.watch(this.stream, 'state');
   }
 
   /** Shows only markets whose symbol, or whose coin's name, has this in it. */
@@ -75,6 +76,7 @@ export class MarketTable extends Part {
 
   draw() {
     this.offerGroups();
+    this.classList.toggle('old', this.stream.state !== 'live');
     const { market, group } = this;
     const favourites = recallJson(FAVOURITES, []);
     const { column, direction } = recallJson(ORDER, {});
@@ -114,8 +116,8 @@ export class MarketTable extends Part {
 
   row({ symbol, base, quote }) {
     const choose = () => {
-      this.market.tell('picked');
       this.market.choose(symbol);
+      this.market.tell('picked');
       this.closest('dialog')?.close();
     };
     const star = (event) => {

@@ -64,7 +64,7 @@ export class NewsBell extends Part {
     this.rows.hidden = news.list.length === 0;
     reconcile(this.rows, news.list, ({ id }) => id, ({ message, kind }) => h('li', { 'data-kind': kind }, h('span', {}, message), h('span', { class: 'hint' })),
       (row, item) => write(row.lastChild, time(item.time)));
-    reconcile(this.waiting, alerts.list, ({ id }) => id, ({ id, symbol, price, isAbove }) => h('li', {}, h('span', { dir: 'ltr' }, `${symbol} ${isAbove ? '≥' : '≤'} ${show(price)}`),
+    reconcile(this.waiting, alerts.list, ({ id }) => id, ({ id, symbol, price, isAbove }) => h('li', {}, h('span', { dir: 'ltr' }, `${symbol} ${isAbove ? '≥' : '≤'} ${show(price, this.market.termsOf(symbol)?.priceDecimals)}`),
       h('button', { type: 'button', class: 'small plain', onclick: () => alerts.remove(id) }, t`Remove`)), () => undefined);
     if (news.unread && !document.hidden) {
       news.read();

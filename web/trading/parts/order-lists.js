@@ -4,7 +4,6 @@ import { amend } from '../amend.js';
 import { cancel, cancelAll } from '../cancel.js';
 import { openOrderColumns, positionColumns } from '../columns.js';
 import { Part, h, write } from '../dom.js';
-import { changeableFields } from '../exits.js';
 import { close, protect } from '../position-actions.js';
 import { recall, remember } from '../store.js';
 import { Table } from '../table.js';
@@ -17,19 +16,19 @@ const button = (name, label, onclick) => h('button', { type: 'button', class: 's
 
 export class OrderLists extends Part {
   build() {
-    const orderActions = { build: (order) => this.actions(order), variant: (order) => this.canChange(order) };
+    const orderActions = { build: (order) => this.actions(order) };
     const positionActions = { build: (position) => this.positionActions(position), variant: isHeld };
     this.orders = new Table(t`Open orders`, [...openOrderColumns(this.market), orderActions], (order) => order.order_id);
     this.positions = new Table(t`Positions`, [...positionColumns(this.market), positionActions], ({ symbol }) => symbol);
     this.tabs = new Tabs(t`Orders and positions`,
       { open: [t`Open orders`, this.orders.element], positions: [t`Positions`, this.positions.element] }, (key) => this.choose(key));
     this.all = h('button', { type: 'button', class: 'small plain down', onclick: () => cancelAll(this) });
-    this.classList.add('cards');
     this.append(h('div', { class: 'title' }, this.tabs.list, this.all, h('a', { href: '#/history/orders' }, t`Order history`)), ...this.tabs.panels);
     this.choose(recall('tab', 'sessionStorage'));
     this.watch(this.account, 'change');
     this.watch(this.holdings, 'change');
     this.watch(this.market, 'symbol');
+    this.watch(this.stream, 'state');
     this.market.on('symbols', () => this.orders.refresh());
     this.market.on('ticker trades', () => this.tabs.chosen === 'positions' && this.later());
   }
@@ -43,6 +42,7 @@ export class OrderLists extends Part {
   draw() {
     const { account, market, tabs: { chosen } } = this;
     const open = [...account.orders.values()];
+    this.classList.toggle('old', this.stream.state !== 'live');
     const nothing = (words) => (this.session.isOpen ? words : t`Start trading to see yours here.`);
     write(this.tabs.buttons[0], `${t`Open orders`}${open.length ? ` (${open.length})` : ''}`);
     this.all.hidden = chosen !== 'open' || !open.some((order) => order.symbol === market.symbol);
@@ -50,10 +50,6 @@ export class OrderLists extends Part {
     this.orders.show(open.sort(newestFirst), nothing(t`No open orders. Click a price in the chart or the order book to place one.`));
     const shownMarketFirst = (a, b) => (b.symbol === market.symbol) - (a.symbol === market.symbol);
     this.positions.show(this.holdings.positions.sort(shownMarketFirst), nothing(t`No positions yet.`));
-  }
-
-  canChange(order) {
-    return changeableFields(order, this.account.orders).length > 0;
   }
 
   positionActions(position) {
@@ -80,6 +76,6 @@ export class OrderLists extends Part {
         (next?.querySelector('button:last-child') ?? this.orders.element).focus();
       }
     };
-    return [this.canChange(order) && button(t`Change`, t`Change order ${id}`, () => amend(latest(), this)), button(t`Cancel`, t`Cancel order ${id}`, end)];
+    return [button(t`Change`, t`Change order ${id}`, () => amend(latest(), this)), button(t`Cancel`, t`Cancel order ${id}`, end)];
   }
 }

@@ -50,7 +50,12 @@ export class PriceChart extends Part {
     this.empty = h('div', { class: 'empty invitation' }, this.notice, ...this.invitation);
     this.append(this.toolbar(), h('div', { class: 'plot', dir: 'ltr' }, this.legend, h('div', { class: 'stage' }, this.canvas, this.marks.element, this.empty)));
     this.listen();
-    market.on('book', () => this.kind === DEPTH && this.later());
+    market.on('book', () => {
+      this.classList.toggle('old', !market.isLive);
+      if (this.kind === DEPTH) {
+        this.later();
+      }
+    });
     market.on('symbol', () => {
       this.drawings.open(market.symbol);
       this.marks.chooseOrders();
@@ -186,7 +191,6 @@ export class PriceChart extends Part {
     write(this.notice, listingNotice(market.terms));
     this.invitation.forEach((element) => (element.hidden = Boolean(this.notice.textContent)));
     this.marks.element.hidden = isDepth || data[0].length === 0;
-    this.classList.toggle('old', isDepth && !market.isLive);
     if (!data[0].length || !canvas.clientHeight) {
       this.chart?.destroy();
       this.chart = null;

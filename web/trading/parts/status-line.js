@@ -77,7 +77,7 @@ export class StatusLine extends Part {
       const { status, until, indicative_price: price, indicative_volume: volume } =
         await this.api.get(`/api/v1/market/${ticker.symbol.replace('/', '-')}/auction`).catch(() => ({}));
       this.phaseOf = `${ticker.symbol} ${status}`;
-      this.outlook = [until && t`Ends at ${time(until)}.`, price && t`Indicative: ${show(volume)} at ${show(price)}.`].filter(Boolean).join(' ');
+      this.outlook = [until && t`Ends at ${time(until)}.`, price && t`Indicative: ${show(volume)} at ${show(price, this.market.termsOf(ticker.symbol)?.priceDecimals)}.`].filter(Boolean).join(' ');
       this.asked = null;
       this.later();
     }, this.phaseOf !== phase || ticker.status === 'auction' ? AUCTION_MS : HALT_MS);

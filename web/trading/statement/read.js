@@ -9,7 +9,7 @@ const PAGE_ENTRIES = 1_000;
 const MAX_ENTRIES = 10_000;
 
 /**
- * @typedef {{asset: string, amount: string, kind: string, time: string, trade_id?: string}} Entry
+ * @typedef {import('../types.js').LedgerEntry} Entry
  * @typedef {{asset: string, opening: string, closing: string, entries: (Entry & {balance: string})[]}} Section
  * @typedef {{account: string, sections: Section[], warnings: string[]}} Statement
  */

@@ -1,8 +1,9 @@
 // Lays a statement out for paper. The screen never shows it.
 
-import { entryDetails, entryKind } from '../columns.js';
+import { entryKind } from '../columns.js';
 import { centsOf, decimalsOf, showIn, signedIn, text, units } from '../decimal.js';
 import { h } from '../dom.js';
+import { entryDetails } from '../entry-details.js';
 import { locale, t } from '../texts.js';
 
 /** @typedef {import('./read.js').Section} Section */
@@ -65,7 +66,7 @@ function entriesOf({ asset, opening, closing, entries }) {
   const rows = entries.map((entry) => [
     moments.format(new Date(entry.time)),
     entryKind(entry),
-    [entryDetails(entry), entry.trade_id].filter(Boolean).join(' · '),
+    entryDetails(entry),
     amountCell(signedIn, entry.amount),
     amountCell(showIn, entry.balance),
   ]);

@@ -1,6 +1,6 @@
 // Arithmetic on the numbers in the order form. Results are text to go on typing at; empty if they cannot be computed.
 
-import { ONE, editable, read, readable, round, text, times, units } from '../decimal.js';
+import { ONE, centsOf, editable, read, readPrice, readable, round, text, times, units } from '../decimal.js';
 import { FREE, heldPrice, worstRate } from '../preview.js';
 import { FieldError, isByAmount, quantityFor, readPrices } from '../ticket-form.js';
 
@@ -14,6 +14,9 @@ export const PRICE_FIELDS = ['price', 'stop_price', 'stop_limit_price', 'take_pr
 
 const PERCENT_STEP = '0.1';
 
+/** @type {(field: NumberField) => boolean} */
+const isPrice = (field) => PRICE_FIELDS.some((price) => price === field);
+
 /** @type {(value: bigint) => string} */
 export const asTyped = (value) => editable(text(value));
 
@@ -24,12 +27,14 @@ export const lastPriceOf = ({ ticker }) => (ticker?.last_price ? units(ticker.la
 export const payingAsset = ({ side }, terms) => (side === 'buy' ? terms.quote : terms.base);
 
 /**
- * @param {string} typed
- * @returns {bigint | null} null if the text is not a number.
+ * @param {Values} values
+ * @param {NumberField} field
+ * @param {Terms} terms
+ * @returns {bigint | null} null if the field's text is not a number.
  */
-export function parse(typed) {
+export function parse(values, field, terms) {
   try {
-    return read(typed);
+    return isPrice(field) ? readPrice(values[field], terms.tick_size) : read(values[field]);
   } catch {
     return null;
   }
@@ -42,8 +47,8 @@ export function parse(typed) {
  * @param {Terms} terms
  */
 export function quantityOfTotal(values, terms) {
-  const total = parse(values.total);
-  const price = parse(values.price);
+  const total = parse(values, 'total', terms);
+  const price = parse(values, 'price', terms);
   const lot = units(terms.lot_size);
   return total && price ? asTyped(((total * ONE) / price / lot) * lot) : '';
 }
@@ -53,13 +58,15 @@ export function quantityOfTotal(values, terms) {
  * @param {Terms} terms
  */
 export function totalOfQuantity(values, terms) {
-  const quantity = parse(values.quantity);
-  const price = parse(values.price);
+  const quantity = parse(values, 'quantity', terms);
+  const price = parse(values, 'price', terms);
   if (!quantity || !price) {
     return '';
   }
   const total = times(quantity, price);
-  return asTyped(round(total, readable(total, terms.quote)));
+  const [whole, fraction = ''] = text(round(total, readable(total, terms.quote))).split('.');
+  const decimals = fraction.padEnd(centsOf(terms.quote), '0');
+  return editable(decimals ? `${whole}.${decimals}` : whole);
 }
 
 /**
@@ -97,8 +104,8 @@ export function quantityOfShare(percent, values, { market, account }) {
  */
 export function stepped(values, field, steps, market) {
   const size = units(stepOf(values, field, market.terms));
-  const start = PRICE_FIELDS.some((price) => price === field) ? lastPriceOf(market) : null;
-  const next = (parse(values[field]) ?? start ?? 0n) + steps * size;
+  const start = isPrice(field) ? lastPriceOf(market) : null;
+  const next = (parse(values, field, market.terms) ?? start ?? 0n) + steps * size;
   return asTyped(next > 0n ? next : size);
 }
 

@@ -130,7 +130,7 @@ function apply(state, action, context) {
       return { ...state, isBegun: true, isPriceChosen, focused: action.field };
     }
     case 'blur':
-      return leave(state, action.field);
+      return leave(state, action.field, context.market.terms);
     case 'step':
       return set(state, action.field, stepped(state.values, action.field, action.steps, context.market));
     case 'share': {
@@ -231,14 +231,15 @@ function rechecked(state) {
  *
  * @param {State} state
  * @param {import('./types.js').NumberField} field
+ * @param {import('../types.js').Terms} terms
  * @returns {State}
  */
-function leave(state, field) {
+function leave(state, field, terms) {
   const typed = state.values[field];
   if (!typed.trim()) {
     return state;
   }
-  const value = parse(typed);
+  const value = parse(state.values, field, terms);
   const checked = [...new Set([...state.checked, field])];
   return withValues({ ...state, checked }, { [field]: value === null ? typed : asTyped(value) });
 }

@@ -921,19 +921,31 @@ export default class unidatum extends Exchange {
         await this.loadMarkets ();
         const request: Dict = (symbol === undefined) ? { 'all': 'true' } : { 'symbol': this.marketId (symbol) };
         const askedAt = this.milliseconds ();
-        const response = await this.privateDeleteApiV1Orders (this.extend (request, params));
-        const result = [ this.safeOrder ({ 'info': response }) ];
-        if (this.wasTakenForLate (response, askedAt)) {
-            this.options['timeDifferenceLoadedAt'] = 0;
-            const second = await this.privateDeleteApiV1Orders (this.extend (request, params));
-            result.push (this.safeOrder ({ 'info': second }));
+        try {
+            const first = await this.privateDeleteApiV1Orders (this.extend (request, params));
+            return this.parseMassCancel (first);
+        } catch (e) {
+            if (!this.wasTakenForLate (e, askedAt)) {
+                throw e;
+            }
         }
-        return result;
+        // the exchange repeats the first outcome for its idempotency key, so this is a new request
+        const second = await this.privateDeleteApiV1Orders (this.extend (request, params));
+        return this.parseMassCancel (second);
     }
 
-    wasTakenForLate (response, askedAt: number): boolean {
-        // a timely cancel that has spared orders carried a wrong time
-        return (this.safeInteger (response, 'spared_orders', 0) > 0) && ((this.milliseconds () - askedAt) < this.options['validFor']);
+    parseMassCancel (response): Order[] {
+        if (this.safeInteger (response, 'spared_orders', 0) > 0) {
+            // an older gateway reports this as a success
+            this.options['timeDifferenceLoadedAt'] = 0;
+            throw new InvalidNonce (this.id + ' ' + this.json (response));
+        }
+        return [ this.safeOrder ({ 'info': response }) ];
+    }
+
+    wasTakenForLate (error, askedAt: number): boolean {
+        // a timely request that was taken for late carried a wrong time
+        return (error instanceof InvalidNonce) && ((this.milliseconds () - askedAt) < this.options['validFor']);
     }
 
     /**

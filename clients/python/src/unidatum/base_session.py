@@ -105,8 +105,8 @@ class BaseSession(ABC):
                 response = await self._repeat_anew(request, response)
             overtaken = [earlier for earlier in obsolete if self._can_end(earlier)]
             if is_in_order or not overtaken or not request.effect.is_sweeping:
-                return response
-            return await self._cancel_again(request, overtaken, response)
+                return request.result(response)
+            return request.result(await self._cancel_again(request, overtaken, response))
         finally:
             with self._lock:
                 self._requests.discard(request)
@@ -279,6 +279,9 @@ class BaseSession(ABC):
         told = fields.get("error")
         if not isinstance(told, dict):
             told = {"code": f"HTTP_{response.status}", "message": f"{self.url} did not answer as an exchange does"}
+        if "spared_orders" in told:
+            # A retry would only repeat this outcome. Request.result raises it, unless a new cancel ends the rest.
+            return told
         error = ExchangeError(told["code"], told["message"], response.status, response.headers.get("x-request-id"))
         wait = response.headers.get("retry-after", "")
         error.retry_after = float(wait) if wait.isdecimal() else 0

@@ -8,6 +8,7 @@ ORDERS = "/api/v1/orders"
 QUOTES = "/api/v1/quotes/"
 KILL_SWITCH = "/api/v1/account/kill-switch"
 TIMER = "/api/v1/account/cancel-all-after"
+WITHDRAWALS = "/api/v1/account/withdrawals/"
 
 # Labels such as "order ETHUSD buy" describe what a request sets up. A cancel names the label of what it ends.
 ANY_ORDER = "order"
@@ -28,6 +29,8 @@ class Effect:
             self._read_cancel(path, parameters)
         elif method == "POST" and path in (ORDERS, f"{ORDERS}/oco", f"{ORDERS}/batch"):
             self._read_orders(body)
+        elif path.startswith(WITHDRAWALS) and method == "DELETE":
+            self.reduces_risk = True
         elif method == "POST" and path == KILL_SWITCH:
             self.reduces_risk, self._ends = True, {ANY_ORDER}
         elif method == "POST" and path == TIMER:

@@ -17,6 +17,9 @@ class ExchangeError(Exception):
         self.idempotency_key: str | None = None
         self.client_order_ids: list[str | None] = []
         """The id of the request's order, or one for each entry of a batch."""
+        self.cancelled_orders: int | None = None
+        self.spared_orders: int | None = None
+        """How many orders a late mass cancel has ended, and how many it has left open."""
 
     @property
     def client_order_id(self) -> str | None:

@@ -23,6 +23,10 @@ def back_off(attempt: int) -> float:
     return min(0.1 * 2.0 ** min(attempt, 6), 4) * random.uniform(0.5, 1)
 
 
+def _has_spared(response: object) -> bool:
+    return isinstance(response, dict) and "spared_orders" in response
+
+
 class Request:
     def __init__(
         self,
@@ -115,8 +119,16 @@ class Request:
 
     def was_taken_for_late(self, response: object) -> bool:
         """Whether a timely cancel has spared orders, which means that it carried a wrong time."""
-        has_spared = isinstance(response, dict) and "spared_orders" in response
-        return self.effect.is_cancel and has_spared and self.stamped.age < VALID_SECONDS
+        return _has_spared(response) and self.stamped.age < VALID_SECONDS
+
+    def result(self, response: Any) -> Any:
+        """Returns the last response, unless it is that of a mass cancel that has left orders open."""
+        if not _has_spared(response):
+            return response
+        counts = f"cancelled_orders {response['cancelled_orders']}, spared_orders {response['spared_orders']}"
+        error = ExchangeError(STALE, f"this late cancel has left newer orders open ({counts}): send it again", 401)
+        error.cancelled_orders, error.spared_orders = response["cancelled_orders"], response["spared_orders"]
+        raise self._identify(error)
 
     def failure(self, last: ExchangeError) -> ExchangeError:
         """Returns the error to raise after the last attempt."""
@@ -130,6 +142,9 @@ class Request:
                 EXPIRED, "this reached the exchange too late, and had no effect", 503, last.request_id
             )
             error.__cause__ = last
+        return self._identify(error)
+
+    def _identify(self, error: ExchangeError) -> ExchangeError:
         error.request_id = error.request_id or self.headers["X-Request-Id"]
         error.idempotency_key = self.headers.get("Idempotency-Key")
         error.client_order_ids = self._client_order_ids

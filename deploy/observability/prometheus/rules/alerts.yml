@@ -205,6 +205,13 @@ groups:
         annotations:
           summary: 'The accounts service at {{ $labels.instance }} does not answer'
           runbook: docs/operators/runbook.md#gateways-and-market-data
+      - alert: MailNotSent
+        expr: exchange_mail_up == 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The accounts service at {{ $labels.instance }} cannot send e-mail'
+          runbook: docs/operators/runbook.md#gateways-and-market-data
       - alert: RedisDown
         expr: exchange_market_data_redis_up == 0
         for: 1m

@@ -308,7 +308,17 @@ tests:
     input_series:
       - {series: 'exchange_webhooks_up{instance="a"}', values: '1 0x9'}
       - {series: 'exchange_webhooks_up{instance="b"}', values: '1 0 0 1x7'}
+      - {series: 'exchange_mail_up{instance="a"}', values: '1 0x9'}
+      - {series: 'exchange_mail_up{instance="b"}', values: '1 0 0 1x7'}
     alert_rule_test:
+      - {alertname: MailNotSent, eval_time: 5m, exp_alerts: []}
+      - alertname: MailNotSent
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: ticket}
+            exp_annotations:
+              summary: The accounts service at a cannot send e-mail
+              runbook: docs/operators/runbook.md#gateways-and-market-data
       - {alertname: WebhooksStalled, eval_time: 5m, exp_alerts: []}
       - alertname: WebhooksStalled
         eval_time: 7m

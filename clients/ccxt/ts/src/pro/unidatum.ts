@@ -431,8 +431,7 @@ export default class unidatum extends unidatumRest {
         try {
             return await this.attemptWs (keyed, askedAt);
         } catch (e) {
-            const isWrongClock = (e instanceof InvalidNonce) && ((this.milliseconds () - askedAt) < this.options['validFor']);
-            if (!isWrongClock) {
+            if (!this.wasTakenForLate (e, askedAt)) {
                 throw e;
             }
         }
@@ -522,14 +521,17 @@ export default class unidatum extends unidatumRest {
             request['symbol'] = this.marketId (symbol);
         }
         const askedAt = this.milliseconds ();
-        const response = await this.requestWs (this.extend (request, params));
-        const result = [ this.safeOrder ({ 'info': response }) ];
-        if (this.wasTakenForLate (response, askedAt)) {
-            this.options['timeDifferenceLoadedAt'] = 0;
-            const second = await this.requestWs (this.extend (request, params));
-            result.push (this.safeOrder ({ 'info': second }));
+        try {
+            const first = await this.requestWs (this.extend (request, params));
+            return this.parseMassCancel (first);
+        } catch (e) {
+            if (!this.wasTakenForLate (e, askedAt)) {
+                throw e;
+            }
         }
-        return result;
+        // the exchange repeats the first outcome for its idempotency key, so this is a new request
+        const second = await this.requestWs (this.extend (request, params));
+        return this.parseMassCancel (second);
     }
 
     handleResponse (client: Client, message) {

@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   The messages of the port for market data, as a dictionary of QuickFIX. docs/developers/fix-api.md explains them.
+  It also lists the descriptive fields of FIX 4.4, which a request may have in addition.
 -->
 <fix type="FIX" major="4" minor="4" servicepack="0">
   <header>
@@ -53,6 +54,7 @@
       <field name="RawDataLength" required="N"/>
       <field name="RawData" required="N"/>
       <field name="ResetSeqNumFlag" required="N"/>
+      <field name="NextExpectedMsgSeqNum" required="N"/>
       <field name="Username" required="N"/>
       <field name="Password" required="N"/>
       <field name="UUID" required="N"/>
@@ -99,6 +101,7 @@
       <field name="MDReqID" required="Y"/>
       <field name="SubscriptionRequestType" required="Y"/>
       <field name="MarketDepth" required="N"/>
+      <field name="MDUpdateType" required="N"/>
       <field name="AggregatedBook" required="N"/>
       <group name="NoMDEntryTypes" required="N">
         <field name="MDEntryType" required="Y"/>
@@ -197,6 +200,7 @@
       <value enum="2" description="UNSUBSCRIBE"/>
     </field>
     <field number="264" name="MarketDepth" type="INT"/>
+    <field number="265" name="MDUpdateType" type="INT"/>
     <field number="266" name="AggregatedBook" type="BOOLEAN">
       <value enum="Y" description="YES"/>
     </field>
@@ -220,6 +224,7 @@
       <value enum="2" description="TOO_MUCH_AT_ONCE"/>
       <value enum="4" description="UNSUPPORTED_SUBSCRIPTIONREQUESTTYPE"/>
       <value enum="5" description="UNSUPPORTED_MARKETDEPTH"/>
+      <value enum="6" description="UNSUPPORTED_MDUPDATETYPE"/>
       <value enum="8" description="UNSUPPORTED_MDENTRYTYPE"/>
     </field>
     <field number="320" name="SecurityReqID" type="STRING"/>
@@ -243,6 +248,7 @@
       <value enum="4" description="ALL_SECURITIES"/>
     </field>
     <field number="562" name="MinTradeVol" type="QTY"/>
+    <field number="789" name="NextExpectedMsgSeqNum" type="SEQNUM"/>
     <field number="969" name="MinPriceIncrement" type="PRICE"/>
     <field number="1003" name="TradeID" type="STRING"/>
     <field number="1140" name="MaxTradeVol" type="QTY"/>

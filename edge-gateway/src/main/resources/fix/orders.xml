@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   The messages of the ports for orders and for drop copies, as a dictionary of QuickFIX. docs/developers/fix-api.md explains them.
+  It also lists the descriptive fields of FIX 4.4, which a request may have in addition.
   Fields from 25100 on are the exchange's own.
 -->
 <fix type="FIX" major="4" minor="4" servicepack="0">
@@ -55,6 +56,7 @@
       <field name="RawDataLength" required="N"/>
       <field name="RawData" required="N"/>
       <field name="ResetSeqNumFlag" required="N"/>
+      <field name="NextExpectedMsgSeqNum" required="N"/>
       <field name="Username" required="N"/>
       <field name="Password" required="N"/>
       <field name="UUID" required="N"/>
@@ -88,6 +90,7 @@
       <field name="ClListID" required="Y"/>
       <field name="ContingencyType" required="Y"/>
       <field name="OPO" required="N"/>
+      <field name="TotNoOrders" required="N"/>
       <group name="NoOrders" required="Y">
         <component name="Order" required="Y"/>
         <group name="NoListTriggeringInstructions" required="N">
@@ -121,7 +124,14 @@
       <field name="Price" required="N"/>
       <field name="StopPx" required="N"/>
       <component name="Trigger" required="N"/>
+      <field name="ExecInst" required="N"/>
       <field name="TimeInForce" required="N"/>
+      <field name="ExpireTime" required="N"/>
+      <field name="MaxFloor" required="N"/>
+      <field name="SelfTradePreventionMode" required="N"/>
+      <field name="Persistent" required="N"/>
+      <field name="KeepOnDisconnect" required="N"/>
+      <field name="Currency" required="N"/>
       <field name="TransactTime" required="N"/>
       <field name="Account" required="N"/>
       <field name="HandlInst" required="N"/>
@@ -138,6 +148,7 @@
       <field name="MassStatusReqID" required="Y"/>
       <field name="MassStatusReqType" required="Y"/>
       <field name="Symbol" required="N"/>
+      <field name="Side" required="N"/>
       <field name="Account" required="N"/>
     </message>
     <message name="OrderMassCancelRequest" msgtype="q" msgcat="app">
@@ -146,6 +157,7 @@
       <field name="Symbol" required="N"/>
       <field name="Side" required="N"/>
       <field name="TransactTime" required="N"/>
+      <field name="Account" required="N"/>
       <field name="SubAccounts" required="N"/>
     </message>
     <message name="OrderAmendKeepPriorityRequest" msgtype="XAK" msgcat="app">
@@ -154,6 +166,8 @@
       <field name="OrderID" required="N"/>
       <field name="Symbol" required="N"/>
       <field name="OrderQty" required="Y"/>
+      <field name="Side" required="N"/>
+      <field name="Account" required="N"/>
     </message>
     <message name="ExecutionReport" msgtype="8" msgcat="app">
       <field name="ExecID" required="N"/>
@@ -298,6 +312,7 @@
       <field name="RejectIfTriggered" required="N"/>
       <field name="Persistent" required="N"/>
       <field name="KeepOnDisconnect" required="N"/>
+      <field name="Currency" required="N"/>
     </component>
   </components>
   <fields>
@@ -384,6 +399,7 @@
     </field>
     <field number="60" name="TransactTime" type="UTCTIMESTAMP"/>
     <field number="66" name="ListID" type="STRING"/>
+    <field number="68" name="TotNoOrders" type="INT"/>
     <field number="73" name="NoOrders" type="NUMINGROUP"/>
     <field number="95" name="RawDataLength" type="LENGTH"/>
     <field number="96" name="RawData" type="DATA"/>
@@ -459,6 +475,7 @@
       <value enum="7" description="STATUS_FOR_ALL_ORDERS"/>
     </field>
     <field number="636" name="WorkingIndicator" type="BOOLEAN"/>
+    <field number="789" name="NextExpectedMsgSeqNum" type="SEQNUM"/>
     <field number="790" name="OrdStatusReqID" type="STRING"/>
     <field number="835" name="PegMoveType" type="CHAR"/>
     <field number="836" name="PegOffsetType" type="CHAR"/>

@@ -104,13 +104,14 @@
         <choice name="massQuote" description="Placed by MassQuote; not accepted in a command">2</choice>
         <choice name="rejectIfTriggered" description="WOULD_TRIGGER instead of triggering at once; needs encoding version 7">3</choice>
         <choice name="pending" description="Waits for the entry of its list to fill; not accepted in a command">4</choice>
-        <choice name="persistent" description="Of a stop: it lasts until it is filled, and shrinks as its take profit fills; needs encoding version 9">5</choice>
+        <choice name="persistent" description="Of a stop: it shrinks as its take profit fills, and stays if that is cancelled; needs encoding version 9">5</choice>
         <choice name="keepOnDisconnect" description="Cancel-on-disconnect leaves it open; needs encoding version 9">6</choice>
         <choice name="interrupted" description="Triggered, then stopped by the price collar; only in snapshots">7</choice>
-        <choice name="standby" description="A triggered stop-loss that stays out of the order book; only in snapshots">8</choice>
+        <choice name="standby" description="A triggered stop that stays out of the order book; only in snapshots">8</choice>
         <choice name="reportLevels" description="Of a mass quote: report each level's result and order id; needs encoding version 11">9</choice>
         <choice name="skipCrossing" description="Of a mass quote: skip levels that would trade, and withdraw the old quotes even if
             the new ones are refused. Implies postOnly and reportLevels; needs encoding version 11">10</choice>
+        <choice name="shrinks" description="Of the stop of a pair: it shrinks as its take profit fills; needs encoding version 14">11</choice>
     </set>
     <enum name="OrderStatus" encodingType="uint8">
         <validValue name="NEW">1</validValue>

@@ -20,7 +20,8 @@
   Fields and messages of schema version 1 are written only where they say something: an event whose new fields would all be
   null is written in its block of version 0, so that what version 0 knows is encoded as it always was. They appear once
   encoding version 2 is switched on; those of schema version 2 with encoding version 3, of version 3 with encoding version 5,
-  of version 4 with encoding version 7, of version 5 with encoding version 8, of 6 with 9, of 7 with 10, and of 8 with 12.
+  of version 4 with encoding version 7, of version 5 with encoding version 8, of 6 with 9, of 7 with 10, of 8 with 12,
+  and of 9 with 14.
 
   What the exchange does by itself because a time has come (expiry, dead-man timer, end of a halt) stands in frames of its
   own before those of the command that the time came with; origins in them are zeros.
@@ -29,7 +30,7 @@
   is implied: each Trade credits makerFee + takerFee, which is never negative, to it in the quote asset.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.event" id="2" version="8" semanticVersion="1.8"
+                   package="io.unidatum.exchange.sbe.event" id="2" version="9" semanticVersion="1.9"
                    description="Event journal" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -247,6 +248,7 @@
         <field name="held" id="9" type="int64" description="After"/>
         <field name="address" id="10" type="chainAddress"/>
         <field name="beneficiary" id="11" type="paymentText" sinceVersion="8"/>
+        <field name="maxFee" id="12" type="int64" sinceVersion="9" presence="optional" description="As in the request"/>
     </sbe:message>
     <sbe:message name="WithdrawalEnded" id="32" sinceVersion="2" description="COMPLETED: amount and networkFee have left the
         exchange, fee less networkFee is credited to the house (account 2), of which this event says the balance">
@@ -277,6 +279,13 @@
         <field name="resetTime" id="5" type="int64" description="Cluster time, ns"/>
         <field name="assetId" id="6" type="uint16"/>
         <field name="period" id="7" type="SpendingPeriod"/>
+    </sbe:message>
+    <sbe:message name="WithdrawalCancelRequested" id="34" sinceVersion="9" description="The owner asks the payer to fail an open
+        withdrawal. Amount and fee stay held until WithdrawalEnded. A withdrawal may have several of these events">
+        <field name="origin" id="1" type="origin"/>
+        <field name="account" id="2" type="uint64"/>
+        <field name="accountSequence" id="3" type="int64"/>
+        <field name="withdrawalId" id="4" type="uint64"/>
     </sbe:message>
 
     <!-- 40 to 59: orders and trades -->
@@ -358,6 +367,8 @@
         <field name="reason" id="13" type="CancelReason"/>
         <field name="displayedQuantity" id="14" type="int64" sinceVersion="1" presence="optional"
                description="Iceberg: what leaves its price level; null: cancelledQuantity"/>
+        <field name="stopPrice" id="15" type="int64" sinceVersion="9" presence="optional"
+               description="Trailing stop: its last trigger price"/>
     </sbe:message>
     <sbe:message name="OrderAmended" id="44" description="oldLeaves leave the level oldPrice. If the priority was kept,
         newLeaves are at that level in its stead, in the same place of the queue; if not, the order is out of the book and

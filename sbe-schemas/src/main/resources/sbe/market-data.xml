@@ -73,7 +73,7 @@ a publisher's start have other public ids there than at other publishers, so a r
         <field name="bestAskQuantity" id="7" type="int64"/>
         <field name="lastPrice" id="8" type="int64"/>
         <field name="lastQuantity" id="9" type="int64"/>
-        <field name="openPrice" id="10" type="int64" description="First price of the 24 hours"/>
+        <field name="openPrice" id="10" type="int64" description="Last price before the 24 hours, or else the first in them; high and low include it"/>
         <field name="highPrice" id="11" type="int64"/>
         <field name="lowPrice" id="12" type="int64"/>
         <field name="volume" id="13" type="int64" description="Base quantity; at most 2^63 - 1, see volumeHigh"/>

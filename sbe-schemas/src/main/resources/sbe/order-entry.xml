@@ -22,6 +22,7 @@
 
   Schema version 10 needs encoding version 12. Until then its commands are UNSUPPORTED, but the fields that it adds to older
   commands are ignored, because older nodes ignore them. A sender that depends on such a field checks the version first.
+  Schema version 11 needs encoding version 14.
 
   From encoding version 12 on, a command that arrives after validUntil still gets a remembered outcome, and a gateway's cancel,
   mass cancel, empty mass quote or kill switch is still executed. Gateways may put a request's time and window into validUntil
@@ -31,7 +32,7 @@
   command is its sender's epoch (high) and its number (low).
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.order" id="1" version="10" semanticVersion="1.10"
+                   package="io.unidatum.exchange.sbe.order" id="1" version="11" semanticVersion="1.11"
                    description="Order entry" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
     <types>
@@ -75,7 +76,7 @@
             <validValue name="QUANTITY_TOO_LARGE" description="Above the instrument's largest order">204</validValue>
             <validValue name="NOTIONAL_OVERFLOW" description="Price times quantity, fees included, exceeds 64 bits">205</validValue>
             <validValue name="INVALID_CLIENT_ORDER_ID" description="A character outside printable ASCII, or after padding">206</validValue>
-            <validValue name="NO_LIQUIDITY" description="Market order against an empty side: there is no price to protect it by">207</validValue>
+            <validValue name="NO_LIQUIDITY" description="Market order against a side that is empty, or more than one protection band from the reference price: use a limit order">207</validValue>
             <validValue name="QUANTITY_BELOW_FILLED" description="Amended quantity is not above what has been filled">208</validValue>
             <validValue name="NOTHING_TO_AMEND" description="Price and quantity are as they were">209</validValue>
             <validValue name="INVALID_STOP_PRICE" description="Missing, not positive, not on a tick, or given where there must be none">210</validValue>
@@ -254,7 +255,7 @@
         <field name="side" id="3" type="Side"/>
         <field name="timeInForce" id="4" type="TimeInForce" description="Of both: GTC, GTD or DAY"/>
         <field name="selfTradePrevention" id="5" type="SelfTradePrevention" description="Of both, as in NewOrder"/>
-        <field name="flags" id="6" type="OrderFlags" description="postOnly: of the limit order; reduceOnly, keepOnDisconnect: of both; rejectIfTriggered, persistent: of the stop"/>
+        <field name="flags" id="6" type="OrderFlags" description="postOnly: of the limit order; reduceOnly, keepOnDisconnect: of both; rejectIfTriggered, persistent, shrinks: of the stop"/>
         <field name="quantity" id="7" type="int64"/>
         <field name="limitPrice" id="8" type="int64" description="Sell: above stopPrice; buy: below"/>
         <field name="stopPrice" id="9" type="int64"/>
@@ -414,6 +415,12 @@
         that also cancels the orders of sub-accounts. An account has one timer, which either command replaces.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="timeoutNs" id="2" type="int64" description="1 s to 1 day; 0 switches it off"/>
+    </sbe:message>
+    <sbe:message name="CancelWithdrawal" id="29" sinceVersion="11" description="Asks the payer to fail an open withdrawal of
+        header.account. It moves no money: the withdrawal stays open until EndWithdrawal. Role gateway or operator. Blocked
+        accounts can send it too. Never part of a batch.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="withdrawalId" id="2" type="uint64"/>
     </sbe:message>
 
     <!-- 30 to 59: administration; role operator unless stated -->

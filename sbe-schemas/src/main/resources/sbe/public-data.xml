@@ -101,7 +101,7 @@
         <field name="bestAskQuantity" id="8" type="int64"/>
         <field name="lastPrice" id="9" type="int64"/>
         <field name="lastQuantity" id="10" type="int64"/>
-        <field name="openPrice" id="11" type="int64"/>
+        <field name="openPrice" id="11" type="int64" description="Last price before the 24 hours, or else the first in them; high and low include it"/>
         <field name="highPrice" id="12" type="int64"/>
         <field name="lowPrice" id="13" type="int64"/>
         <field name="volume" id="14" type="int64" description="Base quantity; at most 2^63 - 1, see volumeHigh"/>

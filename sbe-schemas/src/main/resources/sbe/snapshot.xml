@@ -18,12 +18,12 @@
   fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
   with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, 7 with 9,
-  8 with 10, 9 with 11, and 10 with 12.
+  8 with 10, 9 with 11, 10 with 12, and 11 with 14.
   The state hash, algorithm 1, is ChainHash over all messages from SnapshotHeader up to SnapshotEnd, not included, starting
   from 0; SnapshotEnd carries it as the checksum.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="9" semanticVersion="1.9"
+                   package="io.unidatum.exchange.sbe.snapshot" id="4" version="10" semanticVersion="1.10"
                    description="Snapshot" byteOrder="littleEndian" headerType="messageHeader">
     <xi:include href="common-types.xml"/>
 
@@ -78,6 +78,8 @@
         <field name="durationAfterHaltNs" id="21" type="int64" sinceVersion="9" description="What was left of that status; 0: no end"/>
         <field name="keepsStatus" id="22" type="BooleanType" sinceVersion="9"
                description="A general halt has restored or spared its status, so OPEN for every instrument passes it over"/>
+        <field name="referencePrice" id="23" type="int64" sinceVersion="10"
+               description="Market orders stay within one protection band of it; 0: never traded"/>
     </sbe:message>
     <sbe:message name="PrincipalState" id="5">
         <field name="publicKey" id="1" type="hash256"/>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { money, moneyAtMost, showIn, signedIn, units } from '../../../../trading/decimal.js';
+import { money, moneyAtMost, read, showIn, signedIn, units } from '../../../../trading/decimal.js';
 
 test("an amount has its currency's decimals", () => {
   assert.equal(showIn('250.5', 'USD'), '250.50');
@@ -30,4 +30,11 @@ test("a summary is cut to its currency's decimals, unless nothing would be left"
   assert.equal(money('0.004', 'USD'), '0.004');
   assert.equal(money('0.4', 'JPY'), '0.4');
   assert.equal(moneyAtMost(units('1500.01'), 'JPY'), '1,501');
+});
+
+test('a point before three digits groups thousands in Spanish, if the number has fewer decimals', () => {
+  assert.equal(read('59.000', ',', 2), units('59000'));
+  assert.equal(read('59,000', ',', 2), units('59'));
+  assert.equal(read('0.125', ',', 2), units('0.125'));
+  assert.throws(() => read('59.000', ',', 3), /can mean two numbers/);
 });

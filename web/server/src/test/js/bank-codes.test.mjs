@@ -18,13 +18,11 @@ test('a routing number keeps its leading zero', () => {
   assert.equal(payee('USD', '0210 0002 1').beneficiary, 'Zoë, routing number 021000021');
 });
 
-test('a mistyped code is refused', () => {
-  for (const code of ['20000', '2000000', '2O0000']) {
-    assert.throws(() => payee('GBP', code), /6 digits/);
-  }
-  for (const code of ['021000012', '21000021', '0210000210', '02100002l']) {
-    assert.throws(() => payee('USD', code), /mistyped/);
-  }
+test('any currency takes a BIC, and other currencies a national code', () => {
+  assert.equal(payee('GBP', 'barc gb 22').beneficiary, 'Zoë, BIC BARCGB22');
+  assert.equal(payee('AUD', 'CTBAAU2SXXX').beneficiary, 'Zoë, BIC CTBAAU2SXXX');
+  assert.equal(payee('AUD', '062-000').beneficiary, 'Zoë, bank code 062000');
+  assert.equal(payee('INR', 'HDFC0000123').beneficiary, 'Zoë, bank code HDFC0000123');
 });
 
 test('without a code, the account and its holder stay as typed', () => {
@@ -38,4 +36,5 @@ test('an entry of the address book gives up the code of its currency only', () =
   assert.deepEqual(splitBankCode(bankCodeOf('GBP'), entry), { holder: 'Müller, Zoë', code: '20-00-00' });
   assert.deepEqual(splitBankCode(bankCodeOf('USD'), entry), { holder: entry, code: '' });
   assert.deepEqual(splitBankCode(bankCodeOf('EUR'), entry), { holder: entry, code: '' });
+  assert.deepEqual(splitBankCode(bankCodeOf('EUR'), 'Zoë, BIC BARCGB22'), { holder: 'Zoë', code: 'BARCGB22' });
 });

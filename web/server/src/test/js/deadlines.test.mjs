@@ -14,6 +14,8 @@ const LOST = [504, 'IN_DOUBT'];
 const EXPIRED = [503, 'EXPIRED_COMMAND'];
 /** @type {Reply} */
 const STALE = [401, 'STALE_TIMESTAMP'];
+/** @type {Reply} */
+const SPARED = [401, '', { error: { code: 'STALE_TIMESTAMP', cancelled_orders: 1, spared_orders: 2 } }];
 
 /**
  * Mocks an exchange whose time passes only with these steps. Times are in seconds from the start of the test.
@@ -98,14 +100,20 @@ test('a cancel is retried with its first time, unless an older gateway refuses t
 });
 
 test('a timely mass cancel is sent again if a wrong time has spared orders', async (context) => {
-  const sparing = { cancelled_orders: 1, spared_orders: 2 };
-  const { world, api } = timed(context, [0, [200, '', sparing]], [0, [200, '', { cancelled_orders: 2 }]]);
+  const { world, api } = timed(context, [0, SPARED], [0, [200, '', { cancelled_orders: 2 }]]);
   await exchangeClock.timestamp();
   world.start += 60;
   world.clockError = -60;
 
   assert.deepEqual(await api.cancelAll(ORDER.symbol), { cancelled_orders: 3 });
   assert.deepEqual(world.attempts, ['DELETE -60', 'DELETE 0']);
+});
+
+test('a delayed mass cancel that has spared orders fails with both counts', async (context) => {
+  const { world, api } = timed(context, [11, SPARED]);
+
+  await assert.rejects(api.cancelAll(ORDER.symbol), { message: /cancelled: 1. Still open: 2/ });
+  assert.deepEqual(world.attempts, ['DELETE 0']);
 });
 
 test('an order waits behind the retry of a mass cancel, and ages meanwhile', async (context) => {

@@ -7,6 +7,7 @@ import {
   changeableFields,
   leftByStop,
   planClose,
+  tradesAtOnce,
   withoutPersistence,
 } from '../../../../trading/exits.js';
 import { terms } from './market.mjs';
@@ -42,10 +43,9 @@ test('exits can be moved, and a lone one resized', () => {
   assert.deepEqual(changeableFields(stop, open(stop)), ['stop_price', 'quantity']);
 });
 
-test('an OCO can be moved only if it is persistent', () => {
+test('an OCO can be moved, but not resized', () => {
   const limit = { ...profit, entry_order_id: undefined };
-  assert.deepEqual(changeableFields(limit, open(limit, stop)), []);
-  assert.deepEqual(changeableFields(limit, open(limit, persistent)), ['price']);
+  assert.deepEqual(changeableFields(limit, open(limit, stop)), ['price']);
 });
 
 test('only a persistent stop outlives the cancellation of its take profit', () => {
@@ -67,7 +67,21 @@ test('closing a position frees the coins of a pair once, and leaves other orders
   const offer = order('12', { price: '120' });
   const inactive = order('14', { type: 'stop', stop_price: '80', entry_order_id: '13', waiting_for_entry: true });
   const plan = planClose(units('20'), units('1.00005'), terms, open(profit, stop, offer, inactive));
-  assert.deepEqual(plan, { exits: [profit, stop], quantity: units('6') });
+  assert.deepEqual(plan, { exits: [profit, stop], entries: [], quantity: units('6') });
+});
+
+test('closing a position ends its partly filled entry', () => {
+  assert.deepEqual(planClose(units('5'), 0n, terms, open(entry, profit, stop)).entries, [entry]);
+});
+
+test('a change trades at once if it takes a resting order across the spread', () => {
+  const best = { bid: units('105'), ask: units('106') };
+  assert.equal(tradesAtOnce(entry, { price: units('106') }, best), true);
+  assert.equal(tradesAtOnce(profit, { price: units('105') }, best), true);
+  assert.equal(tradesAtOnce(entry, { price: units('105.99') }, best), false);
+  assert.equal(tradesAtOnce(entry, { price: units('106') }, {}), false);
+  assert.equal(tradesAtOnce({ ...profit, waiting_for_entry: true }, { price: units('105') }, best), false);
+  assert.equal(tradesAtOnce(stop, { stop_price: units('96') }, best), false);
 });
 
 test('an exchange without persistent stops gets a triggered take profit', () => {

@@ -29,12 +29,12 @@ const body = (state) => review(state, context).request?.body;
 const BRACKET = enter({ price: '2490', quantity: '2', exits: true, take_profit: '2600', stop_loss: '2400' });
 
 test('a click in the book fills an unused form with the order that trades there', () => {
-  assert.equal(button(after(click('bid', '2499'))), 'Sell 7 ETH at 2,499');
-  assert.equal(button(after(click('ask', '2501'))), 'Buy 7 ETH at 2,501');
+  assert.equal(button(after(click('bid', '2499'))), 'Sell 7 ETH at 2,499.00');
+  assert.equal(button(after(click('ask', '2501'))), 'Buy 7 ETH at 2,501.00');
 });
 
 test('a click in the book sets only the price of a form that is begun', () => {
-  assert.equal(button(after(enter({ quantity: '3' }), click('bid', '2479'))), 'Buy 3 ETH at 2,479');
+  assert.equal(button(after(enter({ quantity: '3' }), click('bid', '2479'))), 'Buy 3 ETH at 2,479.00');
   assert.equal(button(after(enter({ side: 'buy' }), click('bid', '2479'))), 'Buy ETH');
 });
 
@@ -78,13 +78,13 @@ test('new terms round the starting price, and show what no longer fits', () => {
 
 test('a click in the book sets the trigger of a stop', () => {
   const state = after(enter({ side: 'sell', type: 'stop', quantity: '3' }), click('bid', '2464'));
-  assert.equal(button(state), 'Sell 3 ETH, trigger 2,464');
+  assert.equal(button(state), 'Sell 3 ETH, trigger 2,464.00');
 });
 
 test('a click in the book fills the price field that had the cursor, but no exit that was just typed', () => {
   const stopLimit = enter({ side: 'sell', type: 'stop_limit', quantity: '3', stop_price: '2400', price: '2390' });
   const moved = after(stopLimit, { kind: 'focus', field: 'stop_price' }, click('bid', '2410'));
-  assert.equal(button(moved), 'Sell 3 ETH at 2,390, trigger 2,410');
+  assert.equal(button(moved), 'Sell 3 ETH at 2,390.00, trigger 2,410.00');
 
   const typing = enter({ stop_loss: '2410' });
   const { values } = after(BRACKET, { kind: 'focus', field: 'stop_loss' }, typing, click('bid', '2480'));
@@ -113,8 +113,8 @@ test('a number does not outlive its unit', () => {
 test('a total that is typed before the price stays, and decides the quantity', () => {
   const state = after(enter({ total: '1000' }), { kind: 'blur', field: 'total' }, enter({ price: '2400' }));
   assert.equal(state.values.total, '1000');
-  assert.equal(button(state), 'Buy 0.4166 ETH at 2,400');
-  assert.equal(after(enter({ total: '1000', quantity: '2', price: '2400' })).values.total, '4800');
+  assert.equal(button(state), 'Buy 0.4166 ETH at 2,400.00');
+  assert.equal(after(enter({ total: '1000', quantity: '2', price: '2400' })).values.total, '4800.00');
 });
 
 test('exits are a limit order and a persistent stop, and do not go with the next order', () => {
@@ -140,9 +140,22 @@ test('each type keeps its time in force', () => {
   assert.equal(after(enter({ life: 'DAY', type: 'market' }), enter({ type: 'limit' })).values.life, 'DAY');
 });
 
+test('a market order is not expected to fill far from the last price', () => {
+  const sale = after(enter({ side: 'sell', type: 'market', quantity: '2' }));
+  /** @type {(...prices: string[]) => string | undefined} */
+  const fills = (...prices) => {
+    const book = { bids: prices.map((price) => ({ price: units(price), quantity: units('1') })), asks: [] };
+    const { rows } = review(sale, { ...context, market: { ...context.market, book } });
+    return rows.find(([name]) => name === 'Fills at once')?.[1];
+  };
+
+  assert.equal(fills('2250', '2249'), '1 at 2,250.00');
+  assert.equal(fills('1'), 'nothing');
+});
+
 test('the whole balance pays for the order and its fee', () => {
   const { label, problem, rows } = review(after(enter({ price: '2400' }), { kind: 'share', percent: 100 }), context);
-  assert.equal(label, 'Buy 41.5834 ETH at 2,400');
+  assert.equal(label, 'Buy 41.5834 ETH at 2,400.00');
   assert.equal(problem, null);
   assert.deepEqual(rows[1], ['Holds', '99,999.77 USD', '99,999.76032']);
 });
@@ -204,4 +217,21 @@ test('no sequence of three actions changes its input, overrides a choice or rein
   };
   explore(EMPTY, 3);
   explore(after(enter({ type: 'market', unit: 'quote', quantity: '100' })), 3);
+});
+
+test("the total has its currency's decimals", () => {
+  assert.equal(after(enter({ quantity: '1', price: '60006.3' })).values.total, '60006.30');
+});
+
+test("a trailing stop's button names its distance", () => {
+  const stop = enter({ side: 'sell', type: 'trailing_stop', quantity: '3' });
+  assert.equal(button(after(stop, enter({ trailing: '2.5' }))), 'Sell 3 ETH, trailing by 2.5 %');
+  assert.equal(button(after(stop, enter({ trailing_unit: 'price', trailing: '50' }))), 'Sell 3 ETH, trailing by 50.00');
+});
+
+test('a price may be typed as the page writes it, but an ambiguous quantity is refused', () => {
+  const state = after(enter({ quantity: '2', price: '2,400' }));
+  assert.equal(button(state), 'Buy 2 ETH at 2,400.00');
+  assert.equal(state.values.total, '4800.00');
+  assert.equal(button(after(enter({ quantity: '1,250', price: '2400' }))), 'Buy ETH');
 });

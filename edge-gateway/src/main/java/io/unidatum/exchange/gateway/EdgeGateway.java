@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.core.market.HubInbox;
 import io.unidatum.exchange.gateway.core.market.JournalFeed;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Markets;
+import io.unidatum.exchange.gateway.core.orders.EarlierPayments;
 import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -28,6 +29,7 @@ import io.unidatum.exchange.gateway.protocol.binary.BinaryVerticle;
 import io.unidatum.exchange.gateway.protocol.binary.MarketDataSessions;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
+import io.unidatum.exchange.gateway.protocol.ledger.Destinations;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
@@ -190,6 +192,7 @@ public final class EdgeGateway implements AutoCloseable {
                 new Markets(hub, this::onMarketLoop),
                 trading.entry(),
                 trading.commands(),
+                new EarlierPayments(views.readModel(), views.history(), ctx.limits.readWait),
                 trading.rateLimit());
         final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
@@ -214,6 +217,7 @@ public final class EdgeGateway implements AutoCloseable {
                 views.readModel(),
                 api.endpoints(
                         core, trading.orders(), ledger, networks, views.apiKeys(), startSpotApi(core, aliases, views)),
+                new Destinations(core, ledger, networks),
                 load,
                 tracing,
                 webSocket);

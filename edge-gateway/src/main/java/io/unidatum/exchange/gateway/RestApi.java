@@ -11,6 +11,7 @@ import io.unidatum.exchange.gateway.core.webhook.Webhooks;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
 import io.unidatum.exchange.gateway.ops.status.PublicStatus;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
+import io.unidatum.exchange.gateway.protocol.ledger.Destinations;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.unidatum.exchange.gateway.protocol.people.AccountsClient;
@@ -132,11 +133,16 @@ final class RestApi {
             final Trading trading,
             final ReadModel readModel,
             final Endpoints endpoints,
+            final Destinations destinations,
             final RestLoad load,
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
         final PeopleRoutes people = new PeopleRoutes(
-                accounts, trading.authenticator(), readModel, trading.sender().version()::supportsLists);
+                accounts,
+                trading.authenticator(),
+                readModel,
+                destinations,
+                trading.sender().version()::supportsLists);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {
             pages.addTrading(router);

@@ -23,6 +23,7 @@ final class ActiveVault {
             WHERE CASE WHEN v.record_id = excluded.record_id THEN v.epoch <= excluded.epoch
               ELSE v.record_id = '' OR ? END""";
 
+    private static final String STORE_UNKNOWN = "UPDATE vault_record SET unknown_withdrawals = ?";
     private static final String STORED = "SELECT record_id, epoch FROM vault_record";
 
     private final Database database;
@@ -52,6 +53,7 @@ final class ActiveVault {
         final VaultClient.Response<Payment> response = client.send("payments", request, Payment.class);
         if (!stored.equals(signer(response))) {
             store(response);
+            storeUnknown(request);
         }
         return response.results();
     }
@@ -69,6 +71,23 @@ final class ActiveVault {
             throw new NodeException("the vault that answers " + VaultClient.rejection(current, record));
         }
         stored = signer(response);
+    }
+
+    /** Records which withdrawals an operator must end. They arise only from a new file or a restore. */
+    private void storeUnknown(final PaymentRequest request) throws SQLException, NodeException {
+        final List<Object> signer = stored;
+        // A failure must not keep the next round from asking again.
+        stored = List.of();
+        try {
+            final Object ids = client.call("unknown", request, Long.class).toArray(Long[]::new);
+            database.change(connection -> Sql.change(connection, STORE_UNKNOWN, ids));
+        } catch (final NodeException ex) {
+            // During a rolling upgrade, the vault may not have this action yet.
+            if (!ex.isDefinite()) {
+                throw ex;
+            }
+        }
+        stored = signer;
     }
 
     private static List<Object> signer(final VaultClient.Response<?> response) {

@@ -107,12 +107,7 @@ final class CoinWallet implements Wallets {
 
     private void payTogether(final List<Due> withdrawals, final long rate, final Head head, final long nowMs)
             throws SQLException, NodeException {
-        final List<Due> payable = new ArrayList<>();
-        for (final Due withdrawal : withdrawals) {
-            if (due.clearHold(withdrawal)) {
-                payable.add(withdrawal);
-            }
-        }
+        final List<Due> payable = due.claim(withdrawals);
         if (payable.isEmpty()) {
             return;
         }

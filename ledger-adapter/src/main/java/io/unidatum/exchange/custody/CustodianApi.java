@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.unidatum.exchange.client.CommandFailedException;
-import io.unidatum.exchange.ledger.fence.Term;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.runtime.JsonResponse;
@@ -13,13 +14,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP API for an external custodian, such as a bank, on the status port: {@code /custodian/deposits} and
- * {@code /custodian/withdrawals}. Requests are signed with a shared secret. Thread safe.
+ * The HTTP API for an external custodian, such as a bank, on the status port: {@code /custodian/deposits},
+ * {@code /custodian/withdrawals} and {@code /custodian/cancels}. Requests are signed with a shared secret. Thread safe.
  */
 final class CustodianApi implements HttpHandler {
     static final String PATH = "/custodian/";
@@ -33,7 +35,7 @@ final class CustodianApi implements HttpHandler {
 
     private final String secret;
     private volatile Terms terms = Terms.always();
-    private volatile CustodianService books;
+    private volatile Books books;
 
     CustodianApi(final String secret) {
         this.secret = secret;
@@ -43,8 +45,17 @@ final class CustodianApi implements HttpHandler {
         terms = newTerms;
     }
 
-    void start(final CustodianService newBooks) {
-        books = newBooks;
+    private record Books(CustodianDeposits deposits, CustodianWithdrawals withdrawals) {}
+
+    /** Begins to serve. {@code creditedHere} are the assets whose deposits the exchange detects itself. */
+    void start(
+            final CommandGateway cluster,
+            final Database database,
+            final Set<String> creditedHere,
+            final long timeoutMs) {
+        books = new Books(
+                new CustodianDeposits(cluster, database, creditedHere, timeoutMs),
+                new CustodianWithdrawals(cluster, database, timeoutMs));
     }
 
     @Override
@@ -67,7 +78,7 @@ final class CustodianApi implements HttpHandler {
                     "the signature is missing, wrong or older than 30 s: see "
                             + "'exchange manual networks#your-own-custody'");
         }
-        final CustodianService known = books;
+        final Books known = books;
         if (known == null || terms.current().isEmpty()) {
             return JsonResponse.error(
                     503, "UNAVAILABLE", "this ledger adapter is not active: ask the other one, or later");
@@ -82,26 +93,27 @@ final class CustodianApi implements HttpHandler {
         }
     }
 
-    private JsonResponse respond(
-            final CustodianService books, final String method, final String path, final String body)
+    private JsonResponse respond(final Books books, final String method, final String path, final String body)
             throws SQLException {
         final boolean isChange = "POST".equals(method);
         if (isChange && DEPOSITS.equals(path)) {
-            return books.deposit(object(body));
+            return books.deposits().deposit(object(body));
         }
-        if ("GET".equals(method) && path.matches("withdrawals(\\?after=\\d{1,18})?")) {
-            final int after = path.indexOf('=') + 1;
-            final boolean isBehind = terms.current().map(Term::isBehind).orElse(true);
-            return books.withdrawals(after == 0 ? 0 : Long.parseLong(path.substring(after)), isBehind);
+        if ("GET".equals(method) && path.matches("(withdrawals|cancels)(\\?after=\\d{1,18})?")) {
+            final int start = path.indexOf('=') + 1;
+            final long after = start == 0 ? 0 : Long.parseLong(path.substring(start));
+            return path.startsWith(WITHDRAWALS)
+                    ? books.withdrawals().payable(after)
+                    : books.withdrawals().stopped(after);
         }
         if (isChange && path.matches("withdrawals/\\d{1,18}")) {
-            return books.end(Long.parseLong(path.substring(WITHDRAWALS.length() + 1)), object(body));
+            return books.withdrawals().end(Long.parseLong(path.substring(WITHDRAWALS.length() + 1)), object(body));
         }
         return JsonResponse.error(
                 404,
                 "NOT_FOUND",
-                "there are POST /custodian/deposits, GET /custodian/withdrawals?after=ID and"
-                        + " POST /custodian/withdrawals/ID");
+                "there are POST /custodian/deposits, GET /custodian/withdrawals?after=ID,"
+                        + " GET /custodian/cancels?after=ID and POST /custodian/withdrawals/ID");
     }
 
     private static JsonNode object(final String body) {

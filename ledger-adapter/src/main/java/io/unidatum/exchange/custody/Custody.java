@@ -39,9 +39,9 @@ public final class Custody implements LedgerCompanion {
     private final CustodyContext context;
     private final CommittedSequence committed = new CommittedSequence();
     private final CustodyEndpoints endpoints;
+    private final OwnAddressEndpoint ownAddresses;
     private final CustodianApi custodian;
     private final HeldItemCounts held;
-    private final Set<String> paidHere = new HashSet<>();
     private final List<NetworkWatch> watches;
     private final Map<NetworkWatch, Watchdog> watchdogs = new HashMap<>();
     private final Watchdog screening;
@@ -70,17 +70,16 @@ public final class Custody implements LedgerCompanion {
             if (network.payoutKey() != null && context.vaultUrl == null) {
                 throw new IllegalArgumentException(network.name() + " has a payout_key: set VAULT_URL");
             }
-            watches.add(new NetworkWatch(network, context, committed));
+            watches.add(new NetworkWatch(network, context));
         }
         watches.forEach(watch -> watchdogs.put(watch, new Watchdog(watch.roleName(), Watchdog.DEFAULT_LIMIT, clock)));
         screening = new Watchdog("withdrawal-checks", Watchdog.DEFAULT_LIMIT, clock);
         pausePolling = new Watchdog("withdrawal-pauses", Watchdog.DEFAULT_LIMIT, clock);
         counting = new Watchdog(held.roleName(), Watchdog.DEFAULT_LIMIT, clock);
-        paidHere.addAll(context.vaultAssets());
         final List<DepositRoute> routes = new ArrayList<>(context.routes);
         watches.forEach(watch -> routes.addAll(watch.routes()));
-        context.routes.forEach(route -> paidHere.add(route.asset()));
         endpoints = new CustodyEndpoints(routes, committed, context.readWaitMs);
+        ownAddresses = new OwnAddressEndpoint(context.networks);
     }
 
     @Override
@@ -103,20 +102,13 @@ public final class Custody implements LedgerCompanion {
     @Override
     public synchronized void start(final DataSource dataSource) {
         endpoints.start(new Database(dataSource));
+        ownAddresses.start(new Database(dataSource));
         if (gateway != null) {
-            custodian.start(new CustodianService(
-                    context.guard(gateway),
-                    new Database(dataSource),
-                    committed,
-                    paidHere,
-                    creditedHere(),
-                    context.commandTimeoutMs));
+            custodian.start(context.guard(gateway), new Database(dataSource), creditedHere(), context.commandTimeoutMs);
         }
-        final ClusterCommands refusals = new ClusterCommands(
-                context.guard(gateway), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {});
         pauses = new PauseWatch(new Database(dataSource), context.retryMs);
         run(pausePolling.watch(pauses));
-        run(screening.watch(new WithdrawalScreeningAgent(context, refusals, dataSource, terms)));
+        run(screening.watch(new WithdrawalScreeningAgent(context, gateway, executor, dataSource, terms)));
         held.start(dataSource);
         run(counting.watch(held));
         for (final NetworkWatch watch : watches) {
@@ -160,6 +152,7 @@ public final class Custody implements LedgerCompanion {
     @Override
     public void serve(final StatusServer server) {
         endpoints.serve(server);
+        server.serve(OwnAddressEndpoint.PATH, ownAddresses);
         if (!context.custodianSecret.isEmpty()) {
             server.handle(CustodianApi.PATH, custodian);
         }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The configuration of {@link Custody}. It must not be modified once in use. */
 public final class CustodyContext {
@@ -91,6 +92,12 @@ public final class CustodyContext {
             vault = new VaultClient(vaultUrl, vaultSecret);
         }
         return vault;
+    }
+
+    /** The assets whose withdrawals the ledger adapter pays, on DeCoin or through the vault. */
+    Set<String> paidAssets() {
+        return Stream.concat(vaultAssets().stream(), routes.stream().map(DepositRoute::asset))
+                .collect(Collectors.toSet());
     }
 
     /** The assets whose withdrawals the vault signs. */

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
-import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
@@ -11,6 +11,7 @@ import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.Connection;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Selects the withdrawals that a network must pay. A delayed withdrawal does not block others. Not thread safe. */
@@ -31,29 +31,36 @@ final class DueWithdrawals {
     /** The retry delay of a held withdrawal grows by one round after each attempt, up to this number of rounds. */
     private static final int MAX_HELD_ROUNDS = 30;
 
+    /** {@link WithdrawalRefunds} ends the stopped withdrawals that this network has never claimed. */
     private static final String UNPAID = """
-            SELECT w.withdrawal_id, w.account_id, a.name, w.amount, w.address,
-              CASE c.state WHEN 'refused' THEN c.reason END, c.wait_reason,
-              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text)
-            FROM withdrawals w JOIN assets a USING (asset_id) CROSS JOIN LATERAL (SELECT * FROM withdrawal_checks s
-              WHERE s.withdrawal_id = w.withdrawal_id OFFSET 0) c
-            WHERE w.state = 1 AND a.name = ANY (?) AND c.state <> 'waiting'
-              AND (SELECT p.network FROM network_payouts p WHERE p.withdrawal_id = w.withdrawal_id) IS NULL
-            ORDER BY w.withdrawal_id LIMIT 100000""";
+            SELECT withdrawal_id, account_id, asset, amount, address, obstacles = '{}', wait_reason, held_state,
+              stop_reason
+            FROM open_withdrawals
+            WHERE asset = ANY (?) AND payer = 'adapter' AND NOT is_signed
+              AND CASE WHEN stop_reason IS NULL THEN check_state = 'accepted' ELSE may_be_paid END
+            ORDER BY withdrawal_id LIMIT 100000""";
 
     private final NetworkSession session;
     private final OpenPayments payments;
     private final PaymentFinalizer ends;
+    private final LedgerBarrier barrier;
     private final OpenItems open;
     private final Map<Long, Long> notBeforeMs = new HashMap<>();
     private final Map<String, BigDecimal> owed = new HashMap<>();
     private final Set<Long> waiting = new HashSet<>();
+    private final Set<Long> stopped = new HashSet<>();
     private final Map<Long, Integer> heldRounds = new HashMap<>();
+    private boolean isLedgerBehind;
 
-    DueWithdrawals(final NetworkSession session, final OpenPayments payments, final PaymentFinalizer ends) {
+    DueWithdrawals(
+            final NetworkSession session,
+            final OpenPayments payments,
+            final PaymentFinalizer ends,
+            final LedgerBarrier barrier) {
         this.session = session;
         this.payments = payments;
         this.ends = ends;
+        this.barrier = barrier;
         open = new OpenItems(OpenItems.WITHDRAWALS, session.context().pollMs);
     }
 
@@ -77,9 +84,10 @@ final class DueWithdrawals {
             String asset,
             long amount,
             String address,
-            String refusal,
+            boolean isPayable,
             String waitReason,
-            String hold) {
+            String hold,
+            String stopReason) {
         boolean is(final HeldItem.State state) {
             return state.text().equals(hold);
         }
@@ -90,7 +98,7 @@ final class DueWithdrawals {
         return waiting.size();
     }
 
-    /** Returns the next batch of withdrawals to pay, and refunds those that can never be paid. */
+    /** Returns the next batch of withdrawals to pay, and refunds those that are stopped or can never be paid. */
     List<Due> next(final Wallets wallets, final long nowMs) throws SQLException, NodeException {
         final List<Row> rows = new ArrayList<>(open.list(session.database(), nowMs, this::unpaid));
         final Set<Long> ids = rows.stream().map(Row::id).collect(Collectors.toSet());
@@ -99,8 +107,10 @@ final class DueWithdrawals {
         waiting.retainAll(ids);
         notBeforeMs.keySet().retainAll(ids);
         heldRounds.keySet().retainAll(ids);
+        stopped.retainAll(ids);
         for (final Row row : rows) {
-            if (!row.is(HeldItem.State.HELD) && heldRounds.remove(row.id()) != null) {
+            final boolean isJustStopped = row.stopReason() != null && stopped.add(row.id());
+            if (isJustStopped || !row.is(HeldItem.State.HELD) && heldRounds.remove(row.id()) != null) {
                 notBeforeMs.remove(row.id());
             }
         }
@@ -108,8 +118,7 @@ final class DueWithdrawals {
         rows.sort(Comparator.comparing(row -> notBeforeMs.getOrDefault(row.id(), Long.MIN_VALUE)));
         owed.clear();
         final Map<Long, Integer> inFlight = inFlightByAccount();
-        final Predicate<String> isPaused =
-                rows.isEmpty() ? asset -> false : WithdrawalPauses.unpayable(session.database());
+        isLedgerBehind = false;
         if (!rows.isEmpty()) {
             session.refreshScales();
         }
@@ -118,12 +127,18 @@ final class DueWithdrawals {
             if (!isPaidHere(row)) {
                 continue;
             }
-            owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
-            if (isPaused.test(row.asset()) && row.refusal() == null && !row.is(HeldItem.State.REJECTED)) {
+            final boolean isRetryDue = notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs;
+            if (row.stopReason() != null) {
+                if (isRetryDue) {
+                    fail(row.id(), row.account(), row.stopReason(), nowMs);
+                }
                 continue;
             }
-            if (due.size() < wallets.maxWithdrawals()
-                    && notBeforeMs.getOrDefault(row.id(), nowMs) <= nowMs
+            owed.merge(row.asset(), BigDecimal.valueOf(row.amount(), Decimal8.DECIMALS), BigDecimal::add);
+            if (row.isPayable()
+                    && session.settings().withdrawals()
+                    && due.size() < wallets.maxWithdrawals()
+                    && isRetryDue
                     && inFlight.merge(row.account(), 1, Integer::sum) <= wallets.maxInFlight()) {
                 take(row, wallets, nowMs).ifPresent(due::add);
             }
@@ -181,14 +196,37 @@ final class DueWithdrawals {
                         pauseMs + session.context().alertExpiryMs);
     }
 
+    /** Returns those of the withdrawals that may still be paid. Call this immediately before they are signed. */
+    List<Due> claim(final List<Due> withdrawals) throws SQLException {
+        final List<Due> claimed = new ArrayList<>();
+        // One timeout is enough for a round.
+        isLedgerBehind = isLedgerBehind || !withdrawals.isEmpty() && !barrier.await();
+        if (isLedgerBehind) {
+            return claimed;
+        }
+        for (final Due withdrawal : withdrawals) {
+            if (session.database().byIndex(connection -> WithdrawalClaims.forAdapter(connection, withdrawal.id()))
+                    && clearHold(withdrawal)) {
+                claimed.add(withdrawal);
+            }
+        }
+        return claimed;
+    }
+
     /** Clears any hold. Returns false if operators have decided meanwhile, in which case nothing must be signed. */
-    boolean clearHold(final Due withdrawal) throws SQLException {
+    private boolean clearHold(final Due withdrawal) throws SQLException {
         return !withdrawal.isHeld()
                 || session.database().transact(connection -> HeldItems.clear(connection, item(withdrawal)));
     }
 
+    /** Refunds a withdrawal that the network cannot pay. The reason may quote a node, and is shortened. */
+    void refuse(final long id, final long account, final String why, final long nowMs)
+            throws SQLException, NodeException {
+        fail(id, account, why.substring(0, Math.min(EndWithdrawalEncoder.reasonLength(), why.length())), nowMs);
+    }
+
     /** Refunds a withdrawal unless the vault signed a payment, which PostgreSQL may lack after a crash or a restore. */
-    void fail(final long id, final long account, final String why, final long nowMs)
+    private void fail(final long id, final long account, final String why, final long nowMs)
             throws SQLException, NodeException {
         final String doubt = payments.mayBePaid(id);
         if (doubt == null) {
@@ -233,9 +271,10 @@ final class DueWithdrawals {
                         row.getString(3),
                         row.getLong(4),
                         row.getString(5),
-                        row.getString(6),
+                        row.getBoolean(6),
                         row.getString(7),
-                        row.getString(8)),
+                        row.getString(8),
+                        row.getString(9)),
                 assets);
     }
 
@@ -266,11 +305,7 @@ final class DueWithdrawals {
         final BigInteger units = asset.units(row.amount()).orElse(null);
         final Optional<String> mismatch = session.scales().mismatch(asset);
         final String blocker;
-        if (row.refusal() != null) {
-            blocker = row.refusal();
-        } else if (row.is(HeldItem.State.REJECTED)) {
-            blocker = "rejected by the operator";
-        } else if (payments.isReleased(row.id())) {
+        if (payments.isReleased(row.id())) {
             blocker = "it could not be paid when it was first tried";
         } else if (recipient == null) {
             blocker = "not an address of " + settings.name();
@@ -296,7 +331,7 @@ final class DueWithdrawals {
                     .orElse(null);
         }
         if (blocker != null) {
-            fail(row.id(), row.account(), blocker, nowMs);
+            refuse(row.id(), row.account(), blocker, nowMs);
             return Optional.empty();
         }
         final boolean wasRefused = WaitReason.SIGNATURE.text().equals(row.waitReason());

@@ -70,7 +70,7 @@ final class FundsQueries {
     private static final String WITHDRAWALS = """
             SELECT withdrawal_id, asset, amount, fee, address, status, network,
               coalesce(booked, sent) AS transaction_id, requested_at, ended_at, beneficiary, reference,
-              coalesce(held_reason('withdrawal', withdrawal_id::text), why) AS reason,
+              why AS reason, is_cancel_open, is_unsent,
               greatest(requested_sequence, ended_sequence) AS sequence
             FROM (SELECT w.*, a.name AS asset,
                 CASE w.state WHEN 2 THEN 'completed' WHEN 3 THEN 'failed'
@@ -81,18 +81,28 @@ final class FundsQueries {
                 CASE WHEN p.transaction_ids[1] LIKE '0x%' THEN '0x' ELSE '' END
                   || nullif(encode(w.transaction_id, 'hex'), repeat('0', 64)) AS booked,
                 taken.id AS sent,
-                CASE WHEN w.state = 1 AND c.state = 'waiting' THEN 'waiting for the operator'
-                  WHEN w.state = 1 AND t.transfer_id IS NULL AND p.withdrawal_id IS NULL
-                    AND a.name IN (SELECT asset FROM paused_assets) THEN 'withdrawals of this asset are paused'
-                  WHEN w.state = 1 AND t.transfer_id IS NULL AND p.withdrawal_id IS NULL THEN c.wait_reason
-                  WHEN w.state = 1 AND taken.id IS NULL THEN 'waiting for the network to accept the payment'
-                  ELSE w.reason END AS why
+                w.cancel_requested_at IS NOT NULL AND NOT o.is_signed AS is_cancel_open,
+                o.is_signed AND taken.id IS NULL AS is_unsent,
+                CASE WHEN w.state <> 1 THEN w.reason
+                  WHEN o.is_signed THEN coalesce(held_reason('withdrawal', w.withdrawal_id::text),
+                    CASE WHEN taken.id IS NULL THEN 'waiting for the network to accept the payment' END)
+                  WHEN o.stop_reason IS NOT NULL THEN CASE WHEN o.payer = 'outside' AND o.may_be_paid
+                    THEN 'waiting for the payer to confirm that it is unpaid'
+                    ELSE 'waiting for proof that nothing was paid' END
+                  WHEN 'reported_paid' = ANY (o.obstacles) THEN 'waiting for the payment to be confirmed'
+                  WHEN 'account_blocked' = ANY (o.obstacles) THEN 'the account is blocked'
+                  WHEN 'asset_disabled' = ANY (o.obstacles) THEN 'withdrawals of this asset are disabled'
+                  WHEN 'check_waiting' = ANY (o.obstacles) THEN 'waiting for the operator'
+                  ELSE coalesce(held_reason('withdrawal', w.withdrawal_id::text),
+                    CASE WHEN 'asset_paused' = ANY (o.obstacles) THEN 'withdrawals of this asset are paused' END,
+                    o.wait_reason) END AS why
               FROM ($candidates) w JOIN assets a USING (asset_id)
                 LEFT JOIN settlement_transfers t ON t.withdrawal_id = w.withdrawal_id AND t.state <> 'failed'
                 LEFT JOIN network_payouts p ON p.withdrawal_id = w.withdrawal_id
                 CROSS JOIN LATERAL (SELECT CASE WHEN t.state <> 'prepared' THEN t.tx_id
                   ELSE p.transaction_ids[coalesce(p.sent_version, cardinality(p.transaction_ids))] END AS id) taken
-                LEFT JOIN withdrawal_checks c ON c.withdrawal_id = w.withdrawal_id) all_of_them
+                LEFT JOIN LATERAL (SELECT * FROM open_withdrawals
+                  WHERE withdrawal_id = w.withdrawal_id AND w.state = 1 OFFSET 0) o ON true) all_of_them
             WHERE ?::text IS NULL OR status = ? ORDER BY withdrawal_id DESC LIMIT ?""";
 
     private static final String LATEST = """
@@ -219,6 +229,12 @@ final class FundsQueries {
         withdrawal.put("ended_at", time(row, "ended_at"));
         withdrawal.put("sequence", row.getLong("sequence"));
         putIfAny(withdrawal, row, "beneficiary", "reference");
+        if (row.getBoolean("is_cancel_open")) {
+            withdrawal.put("cancel_requested", true);
+        }
+        if (row.getBoolean("is_unsent")) {
+            withdrawal.put("signed", true);
+        }
         return withdrawal;
     }
 

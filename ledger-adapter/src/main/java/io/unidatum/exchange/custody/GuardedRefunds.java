@@ -42,6 +42,11 @@ record GuardedRefunds(CommandGateway cluster, VaultClient vault) implements Comm
     }
 
     @Override
+    public long journalEnd(final long timeoutNs) {
+        return cluster.journalEnd(timeoutNs);
+    }
+
+    @Override
     public long clusterTimeNs() {
         return cluster.clusterTimeNs();
     }

@@ -227,7 +227,7 @@ final class HotWallets implements Wallets {
                 price = payoutPrice(wallets.get(wallet), withdrawal);
             } catch (final NodeException ex) {
                 if (ex.isDefinite()) {
-                    due.fail(withdrawal.id(), withdrawal.account(), ex.getMessage(), nowMs);
+                    due.refuse(withdrawal.id(), withdrawal.account(), ex.getMessage(), nowMs);
                     return;
                 }
                 if (ex.isTransient()) {
@@ -258,7 +258,7 @@ final class HotWallets implements Wallets {
         final PaymentRequest request = request(wallet, head);
         request.withdrawals = List.of(withdrawal.id());
         request.price = price;
-        if (!due.clearHold(withdrawal)) {
+        if (due.claim(List.of(withdrawal)).isEmpty()) {
             return;
         }
         final String refusal = payments.sign("pay", request);

@@ -1,12 +1,14 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import io.unidatum.exchange.network.Head;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NodeException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -40,12 +42,16 @@ final class NetworkPayouts {
     private long nextRoundMs;
     private long rounds;
 
-    NetworkPayouts(final NetworkSession session, final VaultClient vault, final ClusterCommands commands)
+    NetworkPayouts(
+            final NetworkSession session,
+            final VaultClient vault,
+            final ClusterCommands commands,
+            final LedgerBarrier barrier)
             throws SQLException {
         this.session = session;
         payments = new OpenPayments(session, vault);
         ends = new PaymentFinalizer(session, payments, commands);
-        due = new DueWithdrawals(session, payments, ends);
+        due = new DueWithdrawals(session, payments, ends, barrier);
         wallets = Wallets.of(session, payments, due);
         delivery = new PaymentDelivery(session, payments, ends, wallets);
     }
@@ -73,9 +79,10 @@ final class NetworkPayouts {
             session.alarm(
                     FORGOTTEN,
                     "no withdrawal is paid, since the books lack some that were: run exchange settlement adopt");
-        } else if (session.settings().withdrawals()) {
+        } else {
             session.alerts().clear(FORGOTTEN);
-            work += wallets.pay(due.next(wallets, nowMs), head, nowMs);
+            final List<DueWithdrawals.Due> next = due.next(wallets, nowMs);
+            work += session.settings().withdrawals() ? wallets.pay(next, head, nowMs) : 0;
         }
         if (isRound && session.settings().withdrawals()) {
             freeBalances = wallets.maintain(head);

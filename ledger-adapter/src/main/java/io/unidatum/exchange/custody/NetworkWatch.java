@@ -2,9 +2,9 @@ package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.custody.NetworkAlerts.Alert;
-import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
@@ -42,7 +42,6 @@ public final class NetworkWatch implements Agent {
 
     private final NetworkSettings settings;
     private final CustodyContext context;
-    private final CommittedSequence committed;
     private final Nodes nodes;
     private final ConfirmedBalances balances;
     private final SurplusSearch surpluses = new SurplusSearch();
@@ -71,10 +70,9 @@ public final class NetworkWatch implements Agent {
     private volatile Term paymentsRecoveredIn;
     private volatile NetworkHealth health = NetworkHealth.of(Diagnosis.down("PostgreSQL is not there yet"));
 
-    NetworkWatch(final NetworkSettings settings, final CustodyContext context, final CommittedSequence committed) {
+    NetworkWatch(final NetworkSettings settings, final CustodyContext context) {
         this.settings = settings;
         this.context = context;
-        this.committed = committed;
         nodes = new Nodes(settings);
         balances = new ConfirmedBalances(settings, nodes);
         troubles = new NetworkAlerts(settings.name());
@@ -136,8 +134,6 @@ public final class NetworkWatch implements Agent {
             return work(nowMs);
         } catch (final SQLException | NodeException | CommandFailedException | IllegalStateException ex) {
             fail(nowMs, ex instanceof SQLException ? "PostgreSQL: " + ex.getMessage() : ex.getMessage());
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
         } catch (final RuntimeException ex) {
             LOGGER.error("event=network_failed network={}", settings.name(), ex);
             fail(nowMs, ex.toString());
@@ -151,25 +147,25 @@ public final class NetworkWatch implements Agent {
         executor.shutdownNow();
     }
 
-    private void open(final Term now) throws SQLException, NodeException, InterruptedException {
+    private void open(final Term now) throws SQLException, NodeException {
         if (gateway == null) {
             throw new IllegalStateException("the adapter has no key for the cluster: set ADAPTER_KEY_FILE");
         }
         // After a restore, the ledger must first replay the accounts and withdrawals created since the backup.
-        final long wanted = gateway.balances(0, TimeUnit.MILLISECONDS.toNanos(context.commandTimeoutMs))
-                .sequence();
-        if (!committed.request(new Database(dataSource), wanted, context.commandTimeoutMs)) {
+        final Database database = new Database(dataSource, now);
+        if (!new LedgerBarrier(gateway, database, context.commandTimeoutMs).await()) {
             throw new IllegalStateException("the ledger has not caught up with the cluster yet");
         }
         term = now;
-        session = new NetworkSession(settings, nodes, addresses, new Database(dataSource, now), troubles, context);
+        session = new NetworkSession(settings, nodes, addresses, database, troubles, context);
         session.refreshScales();
         scanner = new BlockScanner(session);
         CloseHelper.close(retries);
         retries = new DoubtRetries(session);
         waiting = new MempoolDeposits(session);
         credits = new NetworkCredits(session, commands(), balances);
-        payouts = vault == null ? null : new NetworkPayouts(session, vault, commands());
+        final LedgerBarrier barrier = new LedgerBarrier(gateway, database, context.readWaitMs);
+        payouts = vault == null ? null : new NetworkPayouts(session, vault, commands(), barrier);
     }
 
     private ClusterCommands commands() {

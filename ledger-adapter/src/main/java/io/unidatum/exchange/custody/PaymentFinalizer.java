@@ -40,7 +40,6 @@ final class PaymentFinalizer {
     static final String REFUSED_BY_NETWORK = "the network has refused the payment";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PaymentFinalizer.class);
-    private static final int MAX_REASON = 64;
     private static final int FORGOTTEN = 0;
     private static final int OPEN = 1;
     private static final int COMPLETED = 2;
@@ -120,8 +119,7 @@ final class PaymentFinalizer {
 
     /** Fails a withdrawal, which refunds it. */
     void fail(final long id, final long account, final String why, final long nowMs) {
-        final String reason = why.substring(0, Math.min(MAX_REASON, why.length()));
-        send(id, AdapterCommands.failWithdrawal(account, id, reason), "fail-withdrawal", nowMs);
+        send(id, AdapterCommands.failWithdrawal(account, id, why), "fail-withdrawal", nowMs);
     }
 
     private List<Payment.Withdrawal> withdrawals() {

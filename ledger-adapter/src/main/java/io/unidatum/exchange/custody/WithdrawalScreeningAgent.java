@@ -1,10 +1,13 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
 import java.sql.SQLException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.agrona.concurrent.Agent;
@@ -12,37 +15,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Screens withdrawals on a dedicated thread, so that a network outage does not delay them. DEC is excluded while DeCoin
- * settlement is enabled, because it must first be checked on chain for payments missing from the records.
+ * Checks withdrawals, assigns them to their payers, and refunds the stopped ones. It has a thread of its own, so that
+ * the outage of a chain delays none of this.
  */
-final class WithdrawalScreeningAgent implements Agent {
+public final class WithdrawalScreeningAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalScreeningAgent.class);
 
-    private final WithdrawalChecks checks;
+    private final CustodyContext context;
+    private final CommandGateway cluster;
     private final DataSource dataSource;
     private final Terms terms;
-    private final long retryMs;
+    private final OpenItems open;
+    private final WithdrawalChecks checks;
+    private final WithdrawalRefunds refunds;
     private Term term;
     private Database database;
-    private long nextMs;
+    private WithdrawalAssignments assignments;
+    private long nextMs = Long.MIN_VALUE;
 
-    WithdrawalScreeningAgent(
+    /**
+     * Creates the agent.
+     *
+     * @param cluster null if the adapter has no key for the cluster.
+     * @param executor runs the refunds, which block.
+     */
+    public WithdrawalScreeningAgent(
             final CustodyContext context,
-            final ClusterCommands commands,
+            final CommandGateway cluster,
+            final Executor executor,
             final DataSource dataSource,
             final Terms terms) {
-        checks = new WithdrawalChecks(
-                context.checks,
-                commands,
-                context.routes.isEmpty() ? "true" : "a.name <> 'DEC'",
-                // Assets that the vault pays are refunded by their network's thread, which checks with the vault first.
-                "a.name <> ALL ('{" + String.join(",", context.vaultAssets()) + "}')",
-                (id, address, nowMs) -> true,
-                new OpenItems(OpenItems.WITHDRAWALS, context.pollMs),
-                context.pollMs);
+        this.context = context;
+        this.cluster = cluster;
         this.dataSource = dataSource;
         this.terms = terms;
-        retryMs = context.retryMs;
+        open = new OpenItems(OpenItems.WITHDRAWALS + " OR " + WithdrawalClaims.MAY_BE_LOST, context.pollMs);
+        checks = new WithdrawalChecks(context.checks);
+        refunds = new WithdrawalRefunds(new ClusterCommands(
+                context.guard(cluster), executor, context.retryMs, context.commandTimeoutMs, () -> {}, () -> {}));
     }
 
     @Override
@@ -55,12 +65,18 @@ final class WithdrawalScreeningAgent implements Agent {
         if (now != term) {
             term = now;
             database = new Database(dataSource, now);
+            assignments = new WithdrawalAssignments(
+                    context.paidAssets(), database, new LedgerBarrier(cluster, database, context.readWaitMs));
         }
+        final int outcomes = refunds.collect();
         try {
-            return checks.doWork(database, nowMs);
+            if (!assignments.isNew() && !open.areAnyOpen(database, nowMs)) {
+                return outcomes;
+            }
+            return outcomes + checks.doWork(database) + assignments.doWork() + refunds.doWork(database, nowMs);
         } catch (final SQLException ex) {
             LOGGER.warn("event=checks_wait message=\"{}\"", ex.getMessage());
-            nextMs = nowMs + retryMs;
+            nextMs = nowMs + context.retryMs;
             return 0;
         }
     }

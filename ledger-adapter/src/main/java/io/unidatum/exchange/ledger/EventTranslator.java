@@ -42,6 +42,7 @@ import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -321,6 +322,11 @@ final class EventTranslator implements EventListener {
     @Override
     public void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
         FirmTranslator.onVolumeTier(batch, sequence, time, event);
+    }
+
+    @Override
+    public void onWithdrawalCancelRequested(final WithdrawalCancelRequestedDecoder event) {
+        FundsTranslator.onCancelRequested(batch, sequence, time, event);
     }
 
     @Override

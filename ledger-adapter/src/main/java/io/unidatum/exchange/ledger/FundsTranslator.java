@@ -1,10 +1,12 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.OriginDecoder;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -22,13 +24,22 @@ final class FundsTranslator {
         """;
     private static final String REQUESTED = """
         INSERT INTO withdrawals (withdrawal_id, account_id, asset_id, amount, fee, address, requested_sequence,
-          requested_at, request_id, actor, beneficiary)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''))
+          requested_at, request_id, actor, beneficiary, max_fee)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?)
+        """;
+    private static final String CANCEL_REQUESTED = """
+        UPDATE withdrawals SET cancel_requested_at = coalesce(cancel_requested_at, ?)
+        WHERE withdrawal_id = ? AND state = 1
         """;
     private static final String ENDED = """
-        UPDATE withdrawals SET state = ?, network_fee = ?, transaction_id = ?, reason = ?, ended_sequence = ?,
-          ended_at = ?, reference = nullif(?, '')
+        UPDATE withdrawals SET state = ?, network_fee = ?, transaction_id = ?, reason = coalesce(reason, ?),
+          ended_sequence = ?, ended_at = ?, reference = nullif(?, '')
         WHERE withdrawal_id = ? AND state = 1
+        """;
+
+    private static final String FULL_REASON = """
+        UPDATE withdrawals w SET reason = o.stop_reason FROM open_withdrawals o
+        WHERE w.withdrawal_id = ? AND o.withdrawal_id = w.withdrawal_id
         """;
 
     private FundsTranslator() {}
@@ -71,7 +82,19 @@ final class FundsTranslator {
                 ReferenceRows.time(time),
                 new UUID(origin.requestIdHigh(), origin.requestIdLow()),
                 origin.actor(),
-                event.beneficiary());
+                event.beneficiary(),
+                event.maxFee() == WithdrawalRequestedDecoder.maxFeeNullValue() ? null : event.maxFee());
+    }
+
+    static void onCancelRequested(
+            final JournalBatch batch,
+            final long sequence,
+            final long time,
+            final WithdrawalCancelRequestedDecoder event) {
+        batch.reference.add(CANCEL_REQUESTED, ReferenceRows.time(time), event.withdrawalId());
+        final AuditDetails details = new AuditDetails("WithdrawalCancelRequested")
+                .text("withdrawalId", Long.toUnsignedString(event.withdrawalId()));
+        batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
     static void onEnded(
@@ -110,6 +133,9 @@ final class FundsTranslator {
                     event.reference(),
                     event.withdrawalId());
         } else if (event.state() == WithdrawalState.FAILED) {
+            if (AdapterCommands.LONG_REASON.equals(event.reason())) {
+                batch.reference.add(FULL_REASON, event.withdrawalId());
+            }
             batch.reference.add(
                     ENDED,
                     event.stateRaw(),

@@ -42,7 +42,6 @@ public final class LedgerAdapter implements AutoCloseable {
     private static final long ACKNOWLEDGER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** How often to check whether a new term has caught up with the cluster. */
-    private static final long CATCH_UP_PARK_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** How long the lease's thread sleeps while it has no connection to listen on. */
     private static final long LEASE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -62,7 +61,6 @@ public final class LedgerAdapter implements AutoCloseable {
     private final AgentRunner followerRunner;
     private final AgentRunner writerRunner;
     private final AgentRunner acknowledgerRunner;
-    private final AgentRunner catchUpRunner;
     private final AgentRunner leaseRunner;
     private final CommandGateway cluster;
     private volatile HikariDataSource pool;
@@ -79,7 +77,7 @@ public final class LedgerAdapter implements AutoCloseable {
             final CommandGateway cluster) {
         this.context = context;
         this.cluster = cluster;
-        terms = new Terms(cluster != null);
+        terms = new Terms();
         faults = new FaultListener(context.faultHandler);
         companions = List.copyOf(context.companions);
         final BatchExchange exchange = new BatchExchange();
@@ -124,11 +122,6 @@ public final class LedgerAdapter implements AutoCloseable {
                         SystemNanoClock.INSTANCE));
         acknowledgerRunner =
                 acknowledger == null ? null : runner(new SleepingIdleStrategy(ACKNOWLEDGER_PARK_NS), acknowledger);
-        catchUpRunner = cluster == null
-                ? null
-                : runner(
-                        new SleepingIdleStrategy(CATCH_UP_PARK_NS),
-                        new CatchUpWatch(cluster, terms, this::committedSequence));
     }
 
     /**
@@ -206,7 +199,7 @@ public final class LedgerAdapter implements AutoCloseable {
         CloseHelper.quietCloseAll(statusServer);
         // Close the client early, to unblock threads that are waiting for the cluster.
         CloseHelper.quietCloseAll(client);
-        CloseHelper.quietCloseAll(acknowledgerRunner, catchUpRunner, leaseRunner);
+        CloseHelper.quietCloseAll(acknowledgerRunner, leaseRunner);
         CloseHelper.quietCloseAll(companions);
         CloseHelper.quietClose(followerRunner);
         writerRunner.close(CLOSE_TIMEOUT_MS, thread -> store.abort());
@@ -231,7 +224,6 @@ public final class LedgerAdapter implements AutoCloseable {
         AgentRunner.startOnThread(leaseRunner);
         if (acknowledgerRunner != null) {
             AgentRunner.startOnThread(acknowledgerRunner);
-            AgentRunner.startOnThread(catchUpRunner);
         }
         return this;
     }

@@ -58,6 +58,9 @@ final class OrderTranslator {
         requireKnown(event.reason() != CancelReason.SBE_UNKNOWN, sequence, "cancel reason");
         row.status = event.statusRaw();
         row.cancelReason = event.reasonRaw();
+        if (event.stopPrice() != OrderCancelledDecoder.stopPriceNullValue()) {
+            row.stopPrice = event.stopPrice();
+        }
         row.stopWaiting();
         row.accountId = event.account();
         setHeldAsset(

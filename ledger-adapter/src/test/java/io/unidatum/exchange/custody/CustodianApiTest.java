@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.cluster.TransactionCredits;
 import io.unidatum.exchange.ledger.cluster.TransactionCredits.Credit;
 import io.unidatum.exchange.ledger.cluster.TransactionCredits.Source;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
@@ -49,10 +49,10 @@ class CustodianApiTest {
     private static final long ONE = 100_000_000L;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final CommittedSequence committed = new CommittedSequence();
     private HikariDataSource dataSource;
     private ScriptedExchange exchange;
     private StatusServer server;
+    private WithdrawalScreeningAgent screening;
 
     @BeforeEach
     void start() throws Exception {
@@ -62,8 +62,11 @@ class CustodianApiTest {
         exchange.createAccount(ALICE);
         exchange.createAsset(3, "CHF");
         final CustodianApi api = new CustodianApi(SECRET);
-        api.start(new CustodianService(
-                exchange, new Database(dataSource), committed, Set.of("DEC"), Set.of("DEC"), 1_000));
+        api.start(exchange, new Database(dataSource), Set.of("DEC"), 200);
+        final CustodyContext context = new CustodyContext();
+        context.pollMs = 0;
+        screening = new WithdrawalScreeningAgent(context, exchange, Runnable::run, dataSource, Terms.always());
+        screening.doWork();
         server = StatusServer.launch("127.0.0.1", 0, "ledger", () -> Diagnosis.UP);
         server.handle(CustodianApi.PATH, api);
     }
@@ -114,16 +117,16 @@ class CustodianApiTest {
     void shouldListNoWithdrawalOfAPausedAssetOrDuringAHold() throws Exception {
         exchange.requestWithdrawal(ALICE, 3, ONE, 0, "CH9300762011623852957");
         change("INSERT INTO withdrawal_checks SELECT withdrawal_id, 'accepted', '', 'test' FROM withdrawals");
-        assertThat(send("GET", "withdrawals", "")).contains("CHF");
+        assertThat(list()).contains("CHF");
 
         change("INSERT INTO payment_holds (sequence, cause) VALUES (1, 'restore')");
-        assertThat(send("GET", "withdrawals", "")).startsWith("200").doesNotContain("CHF");
+        assertThat(list()).startsWith("200").doesNotContain("CHF");
 
         change("INSERT INTO payment_holds (sequence) VALUES (1)");
-        assertThat(send("GET", "withdrawals", "")).contains("CHF");
+        assertThat(list()).contains("CHF");
 
         new Database(dataSource).change(connection -> WithdrawalPauses.pauseForNegativeBalance(connection, 7, 3, -1));
-        assertThat(send("GET", "withdrawals", "")).startsWith("200").doesNotContain("CHF");
+        assertThat(list()).startsWith("200").doesNotContain("CHF");
     }
 
     @Test
@@ -142,8 +145,7 @@ class CustodianApiTest {
         final long id = exchange.requestWithdrawal(ALICE, 3, ONE / 4, 0, "CH9300762011623852957");
         change("UPDATE withdrawals SET beneficiary = 'Zoë Müller'");
         change("INSERT INTO withdrawal_checks VALUES (" + id + ", 'accepted', '', 'exchange')");
-        assertThat(send("GET", "withdrawals", ""))
-                .contains("\"amount\":\"0.25\"", "\"coins\":\"250\"", "\"beneficiary\":\"Zoë Müller\"");
+        assertThat(list()).contains("\"amount\":\"0.25\"", "\"coins\":\"250\"", "\"beneficiary\":\"Zoë Müller\"");
         assertThat(send("POST", "withdrawals/" + id, "{\"status\":\"completed\",\"reference\":\"a\\nb\"}"))
                 .startsWith("400");
         assertThat(send("POST", "withdrawals/" + id, "{\"status\":\"completed\",\"reference\":\"Überweisung 7\"}"))
@@ -196,12 +198,11 @@ class CustodianApiTest {
     @Slow
     void shouldCreditTwoSpellingsOnceThoughTheLedgerLacksTheFirst() throws Exception {
         final String digits = "ab".repeat(32);
-        committed.onCommitted(exchange.sequence());
         exchange.lagging(true);
         final String first = deposit("0x" + digits.toUpperCase(Locale.ROOT), "amount", "5");
         assertThat(first).startsWith("200");
         // A concurrent request has finished its wait for the ledger before the first one is credited.
-        committed.onCommitted(exchange.sequence());
+        exchange.understateJournalEnd();
         assertThat(deposit(digits, "amount", "5")).startsWith("503");
 
         exchange.lagging(false);
@@ -236,7 +237,7 @@ class CustodianApiTest {
             statement.execute("INSERT INTO withdrawal_checks (withdrawal_id, state, decided_by)"
                     + " SELECT withdrawal_id, 'accepted', 'exchange' FROM withdrawals");
         }
-        assertThat(send("GET", "withdrawals", ""))
+        assertThat(list())
                 .contains("\"amount\":\"25\",\"address\":\"DE89370400440532013000\"")
                 .contains("DE89370400440532013001");
         assertThat(send("GET", "withdrawals?after=" + paid, "")).doesNotContain("DE89370400440532013000");
@@ -246,7 +247,7 @@ class CustodianApiTest {
         final String failed = "{\"status\":\"failed\",\"reason\":\"the account is closed\"}";
         assertThat(send("POST", "withdrawals/" + paid, failed)).startsWith("409");
         assertThat(send("POST", "withdrawals/" + refused, failed)).startsWith("200");
-        assertThat(send("GET", "withdrawals", "")).isEqualTo("200 {\"withdrawals\":[]}");
+        assertThat(list()).isEqualTo("200 {\"withdrawals\":[]}");
         assertThat(send("POST", "withdrawals/99", completed)).startsWith("404");
         assertThat(send("POST", "withdrawals/" + refused, "{\"status\":\"paid\"}"))
                 .startsWith("400");
@@ -257,11 +258,14 @@ class CustodianApiTest {
     void shouldListNoPayoutThatTheStandbyMayLack() throws Exception {
         try (TestPostgres primary = TestPostgres.own()) {
             final Database database = new Database(primary.connections(primary.createDatabase()));
-            final CustodianService service =
-                    new CustodianService(exchange, database, committed, Set.of(), Set.of(), 1_000);
+            database.change(connection -> Sql.change(
+                    connection,
+                    "INSERT INTO journal_position (consumer, sequence, position, chain_hash, frame_sequence,"
+                            + " frame_position, frame_chain_hash) VALUES ('ledger', 99, 0, 0, 99, 0, 0)"));
+            final CustodianWithdrawals service = new CustodianWithdrawals(exchange, database, 1_000);
             primary.loseStandby();
 
-            final FutureTask<?> listing = new FutureTask<>(() -> service.withdrawals(0, false));
+            final FutureTask<?> listing = new FutureTask<>(() -> service.payable(0));
             Daemons.start("custodian", listing);
             await().until(() -> listing.isDone() || primary.cancelWaitsForStandby());
 
@@ -281,7 +285,7 @@ class CustodianApiTest {
                     "INSERT INTO withdrawal_checks (withdrawal_id, state, decided_by)"
                             + " SELECT withdrawal_id, 'accepted', 'exchange' FROM withdrawals");
             assertThat(send("POST", "withdrawals/" + doubtful, held)).startsWith("200");
-            assertThat(send("GET", "withdrawals", "")).contains("DE02").doesNotContain("DE01");
+            assertThat(list()).contains("DE02").doesNotContain("DE01");
             final FundsQueries.WithdrawalFilter filter =
                     new FundsQueries.WithdrawalFilter(ALICE, 0, doubtful + 1, null, null, 1);
             assertThat(FundsQueries.withdrawals(connection, filter, List.of()).get(0))
@@ -291,17 +295,39 @@ class CustodianApiTest {
             final long number = HeldDecisions.list(connection).get(0).number();
             HeldDecisions.decide(connection, number, State.REJECTED, "ann", "");
             HeldDecisions.decide(connection, number, State.RELEASED, "ben", "");
-            assertThat(send("GET", "withdrawals", "")).doesNotContain("DE01");
+            assertThat(list()).doesNotContain("DE01");
             HeldDecisions.decide(connection, number, State.RELEASED, "ann", "");
-            assertThat(send("GET", "withdrawals", "")).contains("DE01");
+            assertThat(list()).contains("DE01");
 
             assertThat(send("POST", "withdrawals/" + doubtful, held)).startsWith("200");
             HeldDecisions.decide(connection, number, State.REJECTED, "ann", "");
             HeldDecisions.decide(connection, number, State.REJECTED, "ben", "");
-            assertThat(send("GET", "withdrawals", "")).doesNotContain("DE01");
-            assertThat(Sql.number(connection, "SELECT withdrawal_id FROM withdrawal_checks WHERE state = 'refused'"))
-                    .isEqualTo(doubtful);
+            assertThat(list()).doesNotContain("DE01");
+            screening.doWork();
+            assertThat(text("SELECT withdrawal_id || ' ' || reason FROM withdrawals WHERE state = 3"))
+                    .isEqualTo(doubtful + " the name does not match");
         }
+    }
+
+    @Test
+    void shouldAskTheCustodianOnlyAboutCancelsOfItsOwnAssets() throws Exception {
+        final long paid = exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE01");
+        final long own = exchange.requestWithdrawal(ALICE, USD, ONE, 0, "DE02");
+        final long clerks = exchange.requestWithdrawal(ALICE, 3, ONE, 0, "CH01");
+        assertThat(list()).contains("DE01", "DE02", "CH01");
+        send("POST", "withdrawals/" + paid, "{\"status\":\"completed\"}");
+
+        change("UPDATE withdrawals SET cancel_requested_at = now() WHERE state = 1");
+
+        assertThat(list()).doesNotContain("DE02", "CH01");
+        assertThat(send("GET", "cancels", "")).contains("DE02").doesNotContain("CH01");
+        for (final long id : List.of(own, clerks)) {
+            send("POST", "withdrawals/" + id, "{\"status\":\"held\",\"reason\":\"not by me\"}");
+        }
+        list();
+        screening.doWork();
+        assertThat(text("SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals"))
+                .isEqualTo("2 3 1");
     }
 
     @Test
@@ -316,11 +342,14 @@ class CustodianApiTest {
                 .contains("send it again");
     }
 
+    /** Lets the ledger adapter take a step, and returns the custodian's list. */
+    private String list() throws Exception {
+        screening.doWork();
+        return send("GET", "withdrawals", "");
+    }
+
     private String deposit(final String id, final String field, final String value) throws Exception {
         final String body = "{\"id\":\"%s\",\"account\":\"1001\",\"asset\":\"CHF\",\"%s\":\"%s\"}";
-        if (!exchange.isLagging()) {
-            committed.onCommitted(exchange.sequence());
-        }
         return send("POST", "deposits", body.formatted(id, field, value));
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
-import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.settings.UrlList;
 import io.unidatum.exchange.testing.Slow;
@@ -28,13 +27,11 @@ class NetworkAtRestTest extends EthereumHarness {
         context.pollMs = 0;
         context.retryMs = 0;
         context.roundMs = TimeUnit.HOURS.toMillis(1);
-        final CommittedSequence committed = new CommittedSequence();
-        committed.onCommitted(exchange.sequence());
         execute("UPDATE ledger_term SET token = 1");
         final Terms terms = new Terms();
         terms.begin(1);
         watch.onClose();
-        watch = new NetworkWatch(settings, context, committed);
+        watch = new NetworkWatch(settings, context);
         watch.start(dataSource, terms, exchange);
         await().until(() -> watch.doWork() == 0 && watch.hasRecoveredPayments());
         final String lastFenced = text("SELECT xmax FROM ledger_term");

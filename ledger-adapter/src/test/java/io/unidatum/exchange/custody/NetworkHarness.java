@@ -8,7 +8,6 @@ import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
@@ -73,8 +72,8 @@ abstract class NetworkHarness {
     UrlList vaultUrls;
 
     NetworkWatch watch;
+    WithdrawalScreeningAgent screening;
     OperatorChecks checks = OperatorChecks.none();
-    private final CommittedSequence committed = new CommittedSequence();
 
     @BeforeEach
     void start() throws Exception {
@@ -122,8 +121,10 @@ abstract class NetworkHarness {
         context.roundMs = 150;
         context.alertExpiryMs = TimeUnit.MINUTES.toMillis(1);
         context.commandTimeoutMs = 500;
-        watch = new NetworkWatch(settings, context, committed);
+        context.readWaitMs = 50;
+        watch = new NetworkWatch(settings, context);
         watch.start(dataSource, Terms.always(), exchange);
+        screening = new WithdrawalScreeningAgent(context, exchange, Runnable::run, dataSource, Terms.always());
     }
 
     final String address(final long account) throws SQLException {
@@ -220,6 +221,7 @@ abstract class NetworkHarness {
         for (final String name : MIGRATIONS) {
             migrate(name);
         }
+        execute("ALTER TABLE vault_record ADD COLUMN unknown_withdrawals bigint[] NOT NULL DEFAULT '{}'");
         vault.replace(folder.resolve("signed"), 0);
         restart();
     }
@@ -233,7 +235,7 @@ abstract class NetworkHarness {
     /** Runs a fixed number of duty cycles, so that any work that is already due gets done. */
     final void runFor(final int steps) {
         for (int i = 0; i < steps; i++) {
-            committed.onCommitted(exchange.sequence());
+            screening.doWork();
             watch.doWork();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }

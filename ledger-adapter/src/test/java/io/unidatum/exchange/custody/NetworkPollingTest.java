@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
-import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -29,11 +28,9 @@ class NetworkPollingTest extends EthereumHarness {
     private long requestsOfASecondStep() throws IOException {
         final CustodyContext context = new CustodyContext();
         context.pollMs = TimeUnit.HOURS.toMillis(1);
-        final CommittedSequence committed = new CommittedSequence();
-        committed.onCommitted(exchange.sequence());
         try (FaultyNode node = new FaultyNode(anvil)) {
             watch.onClose();
-            watch = new NetworkWatch(TestNetwork.settings(List.of(node.url()), usual()), context, committed);
+            watch = new NetworkWatch(TestNetwork.settings(List.of(node.url()), usual()), context);
             watch.start(dataSource, Terms.always(), exchange);
             watch.doWork();
             assertThat(watch.health().toMap()).containsEntry("status", "UP");

@@ -68,6 +68,7 @@ class VaultReplacementTest extends PayingHarness {
         runUntilItSays("withdrawal " + sent + " is older than the vault's file");
         decide(sent, "refused");
         runUntilItSays("withdrawal " + sent + " is not refunded");
+        assertThat(text("SELECT unknown_withdrawals FROM vault_record")).isEqualTo("{" + sent + "}");
         withdraw(ETH, 4 * ONE, OUTSIDE);
 
         mineUntil(STATES, "1 2");

@@ -128,8 +128,9 @@ final class ExpectedTables {
                 expected.withdrawals.values().stream().map(PlainLedger.Withdrawal::toString),
                 postgres.query(
                         database,
-                        "SELECT withdrawal_id, account_id, asset_id, amount, fee, network_fee, address, state,"
-                                + " encode(transaction_id, 'hex'), reason, requested_sequence, ended_sequence"
+                        "SELECT withdrawal_id, account_id, asset_id, amount, fee, max_fee, network_fee, address, state,"
+                                + " encode(transaction_id, 'hex'), reason, requested_sequence, ended_sequence,"
+                                + " cancel_requested_at IS NOT NULL"
                                 + " FROM withdrawals ORDER BY withdrawal_id"));
         compare(
                 found,

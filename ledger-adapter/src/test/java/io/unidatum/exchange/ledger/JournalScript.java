@@ -282,7 +282,8 @@ final class JournalScript {
                 .side(side)
                 .status(OrderStatus.CANCELLED)
                 .reason(reason)
-                .displayedQuantity(OrderCancelledEncoder.displayedQuantityNullValue());
+                .displayedQuantity(OrderCancelledEncoder.displayedQuantityNullValue())
+                .stopPrice(OrderCancelledEncoder.stopPriceNullValue());
         return this;
     }
 

@@ -377,7 +377,8 @@ class OrderTermsRowsTest {
                 .side(side)
                 .status(status)
                 .reason(reason)
-                .displayedQuantity(OrderCancelledEncoder.displayedQuantityNullValue());
+                .displayedQuantity(OrderCancelledEncoder.displayedQuantityNullValue())
+                .stopPrice(OrderCancelledEncoder.stopPriceNullValue());
     }
 
     private void limits(final long instrument, final long quantity, final long notional, final long position) {

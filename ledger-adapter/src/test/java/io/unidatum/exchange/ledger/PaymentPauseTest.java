@@ -2,22 +2,12 @@ package io.unidatum.exchange.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.client.BalancesPage;
-import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.cluster.AdapterCommand;
-import io.unidatum.exchange.ledger.cluster.CommandGateway;
-import io.unidatum.exchange.ledger.cluster.RequestId;
-import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.ledger.fence.Term;
-import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,45 +45,6 @@ class PaymentPauseTest {
 
             Sql.change(connection, PaymentHolds.AFTER_GAP, 101L);
             assertThat(WithdrawalPauses.assets(connection)).containsExactlyInAnyOrder("BTC", "EUR");
-        }
-    }
-
-    @Test
-    void shouldPayNothingUntilATermHasCaughtUp() throws SQLException {
-        final Terms terms = new Terms(true);
-        final Term term = terms.begin(Long.parseLong(
-                postgres.query(database, "SELECT token FROM ledger_term").get(0)));
-        final Database books = new Database(postgres.connections(database), term);
-        final AtomicLong committed = new AtomicLong(41);
-        final CatchUpWatch watch = new CatchUpWatch(new ClusterAt(42), terms, committed::get);
-
-        watch.doWork();
-        assertThat(WithdrawalPauses.unpayable(books)).accepts("BTC");
-
-        committed.set(42);
-        watch.doWork();
-        assertThat(WithdrawalPauses.unpayable(books)).rejects("BTC");
-    }
-
-    private record ClusterAt(long sequence) implements CommandGateway {
-        @Override
-        public CommandResult execute(final AdapterCommand command, final RequestId id, final long timeoutNs) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public BalancesPage balances(final long cursor, final long timeoutNs) {
-            return new BalancesPage(sequence, 1, 0, List.of());
-        }
-
-        @Override
-        public long clusterTimeNs() {
-            return 0;
-        }
-
-        @Override
-        public boolean isConnected() {
-            return true;
         }
     }
 }

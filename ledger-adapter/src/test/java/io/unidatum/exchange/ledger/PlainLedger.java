@@ -20,6 +20,7 @@ import io.unidatum.exchange.sbe.event.OrderRestedDecoder;
 import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import java.math.BigInteger;
@@ -82,6 +83,9 @@ final class PlainLedger implements JournalHandler {
                 final Order order = orders.get(event.orderId());
                 order.status = event.statusRaw();
                 order.reason = event.reasonRaw();
+                if (event.stopPrice() != OrderCancelledDecoder.stopPriceNullValue()) {
+                    order.stopPrice = event.stopPrice();
+                }
                 order.last = sequence;
                 statusChanges.add(sequence + "|" + order.id + "|" + order.account + "|" + order.status);
                 held(sequence, order, event.available(), event.held());
@@ -141,6 +145,10 @@ final class PlainLedger implements JournalHandler {
                 final var event = new WithdrawalRequestedDecoder().wrap(buffer, offset, blockLength, version);
                 balance(sequence, event.account(), event.assetId(), event.available(), event.held());
                 withdrawals.put(event.withdrawalId(), new Withdrawal(sequence, event));
+            }
+            case WithdrawalCancelRequestedDecoder.TEMPLATE_ID -> {
+                final var event = new WithdrawalCancelRequestedDecoder().wrap(buffer, offset, blockLength, version);
+                withdrawals.get(event.withdrawalId()).hasCancel = true;
             }
             case WithdrawalEndedDecoder.TEMPLATE_ID ->
                 onWithdrawalEnded(sequence, new WithdrawalEndedDecoder().wrap(buffer, offset, blockLength, version));
@@ -339,18 +347,19 @@ final class PlainLedger implements JournalHandler {
         private String transaction = "-";
         private String reason = "-";
         private String ended = "-";
+        private boolean hasCancel;
 
         private Withdrawal(final long sequence, final WithdrawalRequestedDecoder event) {
             requested = sequence;
             address = event.address();
             request = event.withdrawalId() + "|" + event.account() + "|" + event.assetId() + "|" + event.amount() + "|"
-                    + event.fee();
+                    + event.fee() + "|" + (event.maxFee() < 0 ? "-" : event.maxFee());
         }
 
         @Override
         public String toString() {
             return request + "|" + networkFee + "|" + address + "|" + state + "|" + transaction + "|" + reason + "|"
-                    + requested + "|" + ended;
+                    + requested + "|" + ended + "|" + (hasCancel ? "t" : "f");
         }
     }
 

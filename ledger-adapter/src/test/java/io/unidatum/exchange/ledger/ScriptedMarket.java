@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
@@ -100,6 +101,8 @@ final class ScriptedMarket {
         for (int i = 0; i < steps; i++) {
             if (held.isEmpty() || random.nextInt(3) > 0) {
                 request(FIRST_ACCOUNT + random.nextInt(ACCOUNTS), (1 + random.nextInt(20)) * ONE);
+            } else if (random.nextInt(3) == 0) {
+                cancel(held.get(random.nextInt(held.size())));
             } else {
                 end(held.remove(random.nextInt(held.size())), random);
             }
@@ -123,9 +126,17 @@ final class ScriptedMarket {
                 .fee(FEE)
                 .available(usd[0])
                 .held(usd[1])
-                .address("iban" + nextWithdrawal);
+                .address("iban" + nextWithdrawal)
+                .maxFee(FEE + nextWithdrawal);
         script.end();
         held.add(new long[] {nextWithdrawal++, account, amount});
+    }
+
+    private void cancel(final long[] withdrawal) {
+        final WithdrawalCancelRequestedEncoder event = script.event(new WithdrawalCancelRequestedEncoder());
+        script.origin(event.origin());
+        event.account(withdrawal[1]).accountSequence(7).withdrawalId(withdrawal[0]);
+        script.end();
     }
 
     private void end(final long[] withdrawal, final Random random) {

@@ -69,9 +69,10 @@ final class PublishedMarkets {
         return booksKnownTo;
     }
 
-    /** Records that the trades and windows already include all events up to a sequence. */
-    void tradesKnownTo(final long sequence) {
+    /** Gives up the trades up to the state image's sequence. Each window opens at the image's last price. */
+    void skipTradesTo(final long sequence) {
         tradesKnownTo = sequence;
+        all().forEach(market -> market.window().openAt(market.lastPrice()));
     }
 
     /** Applies an event of the journal. */
@@ -118,6 +119,7 @@ final class PublishedMarkets {
     private void restoreTradesOf(final PublishedMarket market) {
         final SavedTrades.SavedMarket saved = savedBySymbol.remove(market.symbol());
         if (saved != null) {
+            market.window().openAt(saved.previousClose());
             saved.minutes().forEach(market.window()::restore);
             for (int i = saved.trades().size() - 1; i >= 0; i--) {
                 market.keepTrade(saved.trades().get(i));

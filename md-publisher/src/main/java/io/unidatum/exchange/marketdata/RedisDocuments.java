@@ -63,6 +63,22 @@ final class RedisDocuments {
         return node.toString();
     }
 
+    /**
+     * Returns the opening price in the output of {@link #ticker}, or 0 if the market has never traded. After a day
+     * without trades, a ticker of release 0.6.0 or earlier has only a last price.
+     *
+     * @throws IllegalArgumentException if the input is malformed.
+     */
+    static long parseOpen(final String json) {
+        try {
+            final JsonNode node = MAPPER.readTree(json);
+            final JsonNode price = node.required(node.hasNonNull("open") ? "open" : "last_price");
+            return price.isNull() ? 0 : Decimal8.parse(price.asText());
+        } catch (final JsonProcessingException | RuntimeException ex) {
+            throw new IllegalArgumentException("not a ticker: " + json, ex);
+        }
+    }
+
     static ObjectNode trade(final String symbol, final LastTrade trade) {
         return NODES.objectNode()
                 .put("trade_id", Long.toUnsignedString(trade.tradeId()))

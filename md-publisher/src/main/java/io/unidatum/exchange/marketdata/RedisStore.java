@@ -31,6 +31,7 @@ final class RedisStore implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int THREADS = 2;
     private static final int MARKETS_PER_READ = 16;
+    private static final int KEYS_PER_MARKET = 3;
     private static final Logger LOG = LoggerFactory.getLogger(RedisStore.class);
 
     private final Map<String, Long> writtenMinute = new HashMap<>();
@@ -119,18 +120,21 @@ final class RedisStore implements AutoCloseable {
         for (final String symbol : slice) {
             commands.hgetall(RedisKeys.minutes(symbol));
             commands.lrange(RedisKeys.trades(symbol), 0, -1);
+            commands.get(RedisKeys.ticker(symbol));
         }
         final TransactionResult result = await(commands.exec());
         for (int i = 0; i < slice.size(); i++) {
-            final Map<String, String> minutes = result.get(1 + 2 * i);
-            final List<String> trades = result.get(2 + 2 * i);
+            final Map<String, String> minutes = result.get(1 + KEYS_PER_MARKET * i);
+            final List<String> trades = result.get(2 + KEYS_PER_MARKET * i);
+            final String ticker = result.get(3 + KEYS_PER_MARKET * i);
             markets.put(
                     slice.get(i),
                     new SavedTrades.SavedMarket(
                             trades.stream().map(RedisDocuments::parseTrade).toList(),
                             minutes.entrySet().stream()
                                     .map(entry -> RedisDocuments.parseMinute(entry.getKey(), entry.getValue()))
-                                    .toList()));
+                                    .toList(),
+                            ticker == null ? 0 : RedisDocuments.parseOpen(ticker)));
         }
         return RedisKeys.parsePoint(result.get(0));
     }

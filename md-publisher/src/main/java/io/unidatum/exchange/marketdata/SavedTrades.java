@@ -6,6 +6,26 @@ import java.util.Map;
 
 /** Trades saved in Redis, from which a restarted publisher restores its history. */
 record SavedTrades(JournalPoint point, Map<String, SavedMarket> markets) {
-    /** One market's recent trades, newest first, and its per-minute summaries for the last 24 hours. */
-    record SavedMarket(List<LastTrade> trades, List<MinuteSummary> minutes) {}
+    /**
+     * One market's saved data.
+     *
+     * @param trades the recent trades, newest first.
+     * @param minutes the summaries of the last 24 hours.
+     * @param open the ticker's opening price; 0 if there is none.
+     */
+    record SavedMarket(List<LastTrade> trades, List<MinuteSummary> minutes, long open) {
+        /**
+         * Returns the last price before the saved minutes. A listed trade is preferred, because a publisher of release
+         * 0.6.0 or earlier saved the first price of the window as its opening price.
+         */
+        long previousClose() {
+            final long firstMinute =
+                    minutes.stream().mapToLong(MinuteSummary::minute).min().orElse(Long.MAX_VALUE);
+            return trades.stream()
+                    .filter(trade -> TradeWindow.minuteOf(trade.time()) < firstMinute)
+                    .mapToLong(LastTrade::price)
+                    .findFirst()
+                    .orElse(open);
+        }
+    }
 }

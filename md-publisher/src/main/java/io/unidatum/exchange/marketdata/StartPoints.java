@@ -59,7 +59,7 @@ final class StartPoints {
                     "state image at " + imagePoint.sequence() + ", trades kept in Redis at " + savedPoint.sequence());
         }
         if (strategy == Strategy.IMAGE_ONLY) {
-            markets.tradesKnownTo(imagePoint.sequence());
+            markets.skipTradesTo(imagePoint.sequence());
             return new InitialState(markets, imagePoint, null, "state image at " + imagePoint.sequence() + " alone");
         }
         return new InitialState(

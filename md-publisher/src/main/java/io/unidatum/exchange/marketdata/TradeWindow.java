@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * An instrument's rolling 24-hour trade statistics, in one-minute buckets of cluster time: the current minute and the
- * 1,439 before it. Not thread safe.
+ * 1,439 before it. The window opens at the last price before it, so that a change is seen even if it took only one
+ * trade. Not thread safe.
  */
 final class TradeWindow {
     static final int MINUTES = 24 * 60;
@@ -21,15 +22,21 @@ final class TradeWindow {
     /** The cached sum of all minutes before the newest; null if it is out of date. */
     private Minute earlier;
 
+    /** The last price before the window; 0 if there is none. */
+    private long previousClose;
+
+    private long previousCloseMinute = NONE;
+
     static long minuteOf(final long timeNs) {
         return Math.floorDiv(timeNs, NANOS_PER_MINUTE);
     }
 
-    /** Adds a trade, unless it is older than the window. */
+    /** Adds a trade. One that is older than the window can only set its opening price. */
     void onTrade(final long timeNs, final long price, final long quantity, final long notional) {
         final long minute = minuteOf(timeNs);
         advance(minute);
         if (newest - minute >= MINUTES) {
+            onEarlierPrice(minute, price);
             return;
         }
         final Minute slot = slotToChange(minute);
@@ -44,15 +51,32 @@ final class TradeWindow {
         advance(summary.minute());
         if (newest - summary.minute() < MINUTES) {
             slotToChange(summary.minute()).restore(summary);
+        } else {
+            onEarlierPrice(summary.minute(), summary.close());
         }
+    }
+
+    /** Sets the price that was in force before all trades that the window is given; 0 if there was none. */
+    void openAt(final long price) {
+        onEarlierPrice(NONE, price);
     }
 
     /** Advances the end of the window to the given minute since 1970. */
     void advance(final long minute) {
-        if (minute > newest) {
-            newest = minute;
-            earlier = null;
+        if (minute <= newest) {
+            return;
         }
+        if (newest != NONE) {
+            final long lastLeaving = Math.min(newest, minute - MINUTES);
+            for (long leaving = newest - MINUTES + 1; leaving <= lastLeaving; leaving++) {
+                final Minute slot = find(leaving);
+                if (slot != null) {
+                    onEarlierPrice(leaving, slot.close);
+                }
+            }
+        }
+        newest = minute;
+        earlier = null;
     }
 
     /** Sums up the whole window. */
@@ -64,6 +88,7 @@ final class TradeWindow {
             }
         }
         final Minute sum = new Minute();
+        sum.begin(NONE, previousClose);
         sum.append(earlier);
         sum.append(find(newest));
         return new WindowSummary(
@@ -79,6 +104,13 @@ final class TradeWindow {
     /** The newest minute, counted from 1970; {@link Long#MIN_VALUE} when the window has never been moved. */
     long newestMinute() {
         return newest;
+    }
+
+    private void onEarlierPrice(final long minute, final long price) {
+        if (minute >= previousCloseMinute) {
+            previousCloseMinute = minute;
+            previousClose = price;
+        }
     }
 
     private Minute find(final long minute) {
@@ -113,12 +145,12 @@ final class TradeWindow {
 
         /** Adds the trades of a later period, which may be null. */
         void append(final Minute later) {
-            if (later == null) {
+            if (later == null || later.tradeCount == 0) {
                 return;
             }
-            open = tradeCount == 0 ? later.open : open;
+            low = open == 0 ? later.low : Math.min(low, later.low);
             high = Math.max(high, later.high);
-            low = tradeCount == 0 ? later.low : Math.min(low, later.low);
+            open = open == 0 ? later.open : open;
             volume.add(later.volume);
             quoteVolume.add(later.quoteVolume);
             tradeCount += later.tradeCount;

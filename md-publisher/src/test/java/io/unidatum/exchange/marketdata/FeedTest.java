@@ -232,7 +232,7 @@ class FeedTest implements JournalHandler {
         deliver(frames);
         final TradeWindow window = markets.market(1).window();
         final SavedTrades.SavedMarket saved = new SavedTrades.SavedMarket(
-                List.copyOf(engine.trades(1)), List.of(window.minute(window.newestMinute())));
+                List.copyOf(engine.trades(1)), List.of(window.minute(window.newestMinute())), 0);
 
         markets = new PublishedMarkets(feed);
         final PublishedMarket restored = markets.add(1, EngineMarkets.SYMBOLS[0]);

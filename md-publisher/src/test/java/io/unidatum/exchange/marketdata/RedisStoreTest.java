@@ -207,7 +207,41 @@ class RedisStoreTest implements PublishedMarketListener {
         market.window().advance(29_833_334 + TradeWindow.MINUTES);
         write(false);
         assertThat(redis.commands().hlen("md:minutes:DEC/USD")).isZero();
-        assertThat(redis.commands().get("md:ticker:DEC/USD")).contains("\"trade_count\":0", "\"open\":null");
+        assertThat(redis.commands().get("md:ticker:DEC/USD")).contains("\"trade_count\":0", "\"open\":\"100\"");
+    }
+
+    @Test
+    void restoresThePriceBeforeTheWindowThoughItsTradeIsNoLongerListed() {
+        tradeTwoDaysAgo(3_000);
+        for (int i = 0; i < RedisImager.LISTED_TRADES; i++) {
+            trade(3 + i, 2 + i, 1_500);
+        }
+        write(true);
+
+        assertThat(restartedWindow()).isEqualTo(market.window().summary());
+        assertThat(restartedWindow().open()).isEqualTo(3_000 * Decimal8.ONE);
+    }
+
+    @Test
+    void findsThePriceBeforeTheWindowInWhatAnOlderPublisherSaved() {
+        tradeTwoDaysAgo(3_000);
+        trade(3, 2, 1_500);
+        write(true);
+        redis.commands().set("md:ticker:DEC/USD", "{\"last_price\":\"1500\",\"open\":\"1500\"}");
+        assertThat(restartedWindow().open()).isEqualTo(3_000 * Decimal8.ONE);
+
+        redis.commands().del("md:trades:DEC/USD", "md:minutes:DEC/USD");
+        redis.commands().set("md:ticker:DEC/USD", "{\"last_price\":\"1500\",\"open\":null}");
+        assertThat(restartedWindow().open()).isEqualTo(1_500 * Decimal8.ONE);
+    }
+
+    @Test
+    void opensAtTheLastPriceOfTheStateImageIfNoTradeIsKnown() {
+        market.keepTrade(new LastTrade(2, 1, 104, 1, Side.SELL, TIME, TradeKind.CONTINUOUS));
+
+        markets.skipTradesTo(POINT.sequence());
+
+        assertThat(market.window().summary().open()).isEqualTo(104);
     }
 
     @Test
@@ -367,6 +401,20 @@ class RedisStoreTest implements PublishedMarketListener {
                 new LastTrade(
                         sequence, tradeId, price * Decimal8.ONE, 2 * Decimal8.ONE, Side.SELL, TIME, TradeKind.AUCTION),
                 2 * price * Decimal8.ONE);
+    }
+
+    private void tradeTwoDaysAgo(final long price) {
+        final long time = TIME - TimeUnit.DAYS.toNanos(2);
+        market.onBookEvent(2, time);
+        market.addTrade(
+                new LastTrade(2, 1, price * Decimal8.ONE, Decimal8.ONE, Side.SELL, time, TradeKind.CONTINUOUS),
+                price * Decimal8.ONE);
+    }
+
+    private WindowSummary restartedWindow() {
+        final PublishedMarkets restarted = new PublishedMarkets(this);
+        restarted.restoreTrades(store.load().orElseThrow());
+        return restarted.add(1, SYMBOL).window().summary();
     }
 
     private boolean write(final boolean complete) {

@@ -44,19 +44,32 @@ class TradeWindowTest {
         assertThat(window.summary().tradeCount()).isEqualTo(2);
         window.advance(30_000_000 + TradeWindow.MINUTES);
         assertThat(window.summary())
-                .isEqualTo(new WindowSummary(50, 50, 50, BigInteger.valueOf(2), BigInteger.valueOf(100), 1));
+                .isEqualTo(new WindowSummary(100, 100, 50, BigInteger.valueOf(2), BigInteger.valueOf(100), 1));
         window.advance(30_000_000 + 10 * TradeWindow.MINUTES);
-        assertThat(window.summary().tradeCount()).isZero();
+        assertThat(window.summary()).isEqualTo(new WindowSummary(50, 50, 50, BigInteger.ZERO, BigInteger.ZERO, 0));
     }
 
     @Test
-    void leavesOutATradeThatIsOlderThanTheWindow() {
+    void opensAtTheLastPriceBeforeItWhenATradeReusesThatMinutesSlot() {
+        window.openAt(7);
+        window.onTrade(START_NS, 2_900, 1, 2_900);
+        window.onTrade(START_NS + 1, 3_000, 1, 3_000);
+        assertThat(window.summary().open()).isEqualTo(7);
+
+        window.onTrade(START_NS + TradeWindow.MINUTES * MINUTE_NS, 1_500, 1, 1_500);
+
+        assertThat(window.summary())
+                .isEqualTo(new WindowSummary(3_000, 3_000, 1_500, BigInteger.ONE, BigInteger.valueOf(1_500), 1));
+    }
+
+    @Test
+    void takesOnlyItsOpeningPriceFromATradeThatIsOlderThanTheWindow() {
         window.advance(30_000_000 + TradeWindow.MINUTES);
         window.onTrade(START_NS, 100, 1, 100);
         window.onTrade(START_NS + MINUTE_NS, 70, 1, 70);
 
         assertThat(window.summary())
-                .isEqualTo(new WindowSummary(70, 70, 70, BigInteger.valueOf(1), BigInteger.valueOf(70), 1));
+                .isEqualTo(new WindowSummary(100, 100, 70, BigInteger.valueOf(1), BigInteger.valueOf(70), 1));
     }
 
     @Test

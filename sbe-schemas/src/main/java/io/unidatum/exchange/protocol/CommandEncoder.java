@@ -12,6 +12,7 @@ import io.unidatum.exchange.sbe.order.AmendOrderEncoder;
 import io.unidatum.exchange.sbe.order.BalancesQueryEncoder;
 import io.unidatum.exchange.sbe.order.BatchEncoder;
 import io.unidatum.exchange.sbe.order.CancelOrderEncoder;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalEncoder;
 import io.unidatum.exchange.sbe.order.CloseAccountEncoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryEncoder;
 import io.unidatum.exchange.sbe.order.CreateAccountEncoder;
@@ -281,6 +282,10 @@ public final class CommandEncoder {
         return beginLong(new RequestWithdrawalEncoder());
     }
 
+    public CancelWithdrawalEncoder cancelWithdrawal() {
+        return begin(new CancelWithdrawalEncoder());
+    }
+
     public TransferEncoder transfer() {
         return begin(new TransferEncoder());
     }
@@ -494,6 +499,7 @@ public final class CommandEncoder {
                     SetAssetEncoder.TEMPLATE_ID,
                     MoveFundsEncoder.TEMPLATE_ID,
                     CloseAccountEncoder.TEMPLATE_ID -> 10;
+            case CancelWithdrawalEncoder.TEMPLATE_ID -> 11;
             default -> 4;
         };
     }

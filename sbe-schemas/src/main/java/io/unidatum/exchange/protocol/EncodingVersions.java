@@ -18,7 +18,7 @@ public final class EncodingVersions {
     public static final boolean IS_NEXT_BUILD = Boolean.getBoolean(NEXT_BUILD_PROPERTY);
 
     /** The highest version that this build supports. */
-    public static final int LAST = IS_NEXT_BUILD ? 14 : 13;
+    public static final int LAST = IS_NEXT_BUILD ? 15 : 14;
 
     /** Adds API key spending limits, order lists, and the rejection of stops that would trigger immediately. */
     public static final int LISTS_AND_LIMITS = 7;
@@ -51,8 +51,15 @@ public final class EncodingVersions {
     /** Adds the cut-off of late cancels, and the rounding of derived prices at a change of tick. */
     public static final int CUTOFFS = 13;
 
+    /**
+     * Makes every block cancel the account's orders, keeps transfers to their asset's decimals, and leaves the request
+     * id of a refused withdrawal or transfer free. Adds CancelWithdrawal, and a withdrawal's maximum fee to its event.
+     * Keeps market orders near a reference price, and lets every stop wait for liquidity.
+     */
+    public static final int SAFEGUARDS = 14;
+
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
-    public static final int LAST_SNAPSHOT = 10;
+    public static final int LAST_SNAPSHOT = 11;
 
     private EncodingVersions() {}
 }

@@ -40,6 +40,7 @@ import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -210,6 +211,10 @@ public interface EventListener {
     }
 
     default void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
+        onOther(event);
+    }
+
+    default void onWithdrawalCancelRequested(final WithdrawalCancelRequestedDecoder event) {
         onOther(event);
     }
 

@@ -40,6 +40,7 @@ import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -87,6 +88,7 @@ public final class EventReader {
     private final SubAccountChangedDecoder subAccountChanged = new SubAccountChangedDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final VolumeTierChangedDecoder volumeTierChanged = new VolumeTierChangedDecoder();
+    private final WithdrawalCancelRequestedDecoder withdrawalCancelRequested = new WithdrawalCancelRequestedDecoder();
     private final WithdrawalEndedDecoder withdrawalEnded = new WithdrawalEndedDecoder();
     private final WithdrawalRequestedDecoder withdrawalRequested = new WithdrawalRequestedDecoder();
     private final WithdrawalRulesChangedDecoder withdrawalRulesChanged = new WithdrawalRulesChangedDecoder();
@@ -179,6 +181,9 @@ public final class EventReader {
             case TradeDecoder.TEMPLATE_ID -> listener.onTrade(trade.wrap(buffer, offset, blockLength, version));
             case VolumeTierChangedDecoder.TEMPLATE_ID ->
                 listener.onVolumeTierChanged(volumeTierChanged.wrap(buffer, offset, blockLength, version));
+            case WithdrawalCancelRequestedDecoder.TEMPLATE_ID ->
+                listener.onWithdrawalCancelRequested(
+                        withdrawalCancelRequested.wrap(buffer, offset, blockLength, version));
             case WithdrawalEndedDecoder.TEMPLATE_ID ->
                 listener.onWithdrawalEnded(withdrawalEnded.wrap(buffer, offset, blockLength, version));
             case WithdrawalRequestedDecoder.TEMPLATE_ID ->

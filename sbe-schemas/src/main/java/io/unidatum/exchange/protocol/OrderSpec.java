@@ -99,9 +99,14 @@ public record OrderSpec(
         return OrderFlagsDecoder.rejectIfTriggered(flags);
     }
 
-    /** Whether a stop lasts until it is filled, and shrinks as its take-profit fills. */
+    /** Whether a stop shrinks as its take-profit fills, and stays open if the take-profit is cancelled. */
     public boolean persistent() {
         return OrderFlagsDecoder.persistent(flags);
+    }
+
+    /** Whether a stop shrinks as its take-profit fills, although it need not be {@link #persistent}. */
+    public boolean shrinks() {
+        return OrderFlagsDecoder.shrinks(flags);
     }
 
     /** Whether cancel-on-disconnect leaves the order open. */
@@ -212,6 +217,11 @@ public record OrderSpec(
 
         public Builder persistent(final boolean value) {
             flags = OrderFlagsEncoder.persistent(flags, value);
+            return this;
+        }
+
+        public Builder shrinks(final boolean value) {
+            flags = OrderFlagsEncoder.shrinks(flags, value);
             return this;
         }
 

@@ -93,7 +93,8 @@ public final class OrderTermRules {
         final boolean fits =
                 switch (type) {
                     case MARKET -> atOnce && (timeInForce == TimeInForce.IOC || !byAmount) && !postOnly;
-                    case STOP, TAKE_PROFIT, TRAILING_STOP -> !atOnce && !postOnly;
+                    case STOP, TRAILING_STOP -> !postOnly;
+                    case TAKE_PROFIT -> !atOnce && !postOnly;
                     default -> true;
                 };
         return fits && !(postOnly && atOnce);

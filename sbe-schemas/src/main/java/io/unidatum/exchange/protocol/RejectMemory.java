@@ -1,6 +1,8 @@
 package io.unidatum.exchange.protocol;
 
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 
 /** Classifies reject reasons by whether the cluster caches them by request id and whether a retry may succeed. */
 public final class RejectMemory {
@@ -23,6 +25,18 @@ public final class RejectMemory {
                 && !isCapacity(reason);
     }
 
+    /**
+     * Whether an outcome is the refusal of a withdrawal or a transfer. From encoding version 14 on, the cluster does
+     * not cache it by request id, whatever the reason, so another copy of the command may still be executed. This is
+     * part of the state machine, as {@link #isRemembered} is.
+     *
+     * @param reason the reject reason; NONE if the command was executed.
+     */
+    public static boolean isRefusedPayment(final int templateId, final RejectReason reason) {
+        return reason != RejectReason.NONE
+                && (templateId == RequestWithdrawalDecoder.TEMPLATE_ID || templateId == TransferDecoder.TEMPLATE_ID);
+    }
+
     /** Whether the reason is that the exchange has reached a limit of its {@link Capacity}. */
     public static boolean isCapacity(final RejectReason reason) {
         return reason.value() >= RejectReason.ORDER_CAPACITY.value()
@@ -31,6 +45,7 @@ public final class RejectMemory {
 
     /**
      * Whether the response to one copy of a command also applies to every other copy, in flight or already executed.
+     * A {@linkplain #isRefusedPayment refused payment} is an exception.
      *
      * @param reason the reject reason; NONE if the command was executed.
      * @return false for uncached rejects, including those issued before the request id is looked up.

@@ -3,6 +3,7 @@ package io.unidatum.exchange.protocol;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
@@ -18,9 +19,9 @@ import org.agrona.DirectBuffer;
  * Says which commands reduce risk, for gateways and clients alike. These commands pass the rate limits and full windows
  * that refuse all others, and have a bound of their own.
  *
- * <p>They are cancels, mass cancels, mass quotes without levels, kill switches and dead-man timers. The commands that
- * open or end a connection or a sender count too: a client needs them before it can cancel, and cancel on disconnect
- * consists of them.
+ * <p>They are cancels, mass cancels, mass quotes without levels, kill switches, dead-man timers and cancels of
+ * withdrawals. The commands that open or end a connection or a sender count too: a client needs them before it can
+ * cancel, and cancel on disconnect consists of them.
  */
 public final class RiskReduction {
     private RiskReduction() {}
@@ -39,6 +40,7 @@ public final class RiskReduction {
                     KillSwitchDecoder.TEMPLATE_ID,
                     SetDeadManTimerDecoder.TEMPLATE_ID,
                     SetFirmDeadManTimerDecoder.TEMPLATE_ID,
+                    CancelWithdrawalDecoder.TEMPLATE_ID,
                     SetConnectionDecoder.TEMPLATE_ID,
                     OpenSenderDecoder.TEMPLATE_ID -> true;
             case MassQuoteDecoder.TEMPLATE_ID -> hasNoLevels(command, offset);
@@ -47,8 +49,8 @@ public final class RiskReduction {
     }
 
     /**
-     * Whether a command cancels orders, and so is executed even after its deadline. The other commands that reduce risk
-     * set a timer or a connection's state, and could undo a newer command if they were late. Does not allocate.
+     * Whether a command cancels orders, and so is executed even after its deadline. Most other commands that reduce
+     * risk set a timer or a connection's state, and could undo a newer command if they were late. Does not allocate.
      *
      * @param offset the start of the message header of a complete command.
      */

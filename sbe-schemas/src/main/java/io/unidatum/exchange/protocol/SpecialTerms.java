@@ -3,7 +3,7 @@ package io.unidatum.exchange.protocol;
 /**
  * An order's optional terms. Prices, quantities and amounts are in units of 10<sup>-8</sup>; 0 means not set.
  *
- * @param stopPrice the trigger price; for a trailing stop, the initial trigger until it fires, then the final one.
+ * @param stopPrice the trigger price; that of a trailing stop moves until the order is triggered or closed.
  * @param expireTime cluster time in ns.
  * @param quoteAmount the maximum that a market buy may spend.
  * @param trailingRate a trailing stop's distance in parts per million.

@@ -90,11 +90,9 @@ record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms,
             throw KeyCommands.blocked();
         }
         erase(person);
-        mails.notifyUser(
-                person,
-                "Your account is closed",
-                "Your account " + person.account() + " is closed. Your e-mail address and log-in data are erased."
-                        + " Send nothing to its deposit addresses any more.\n");
+        final String text = "Your account " + person.account() + " is closed. Your e-mail address and log-in data are"
+                + " erased. Send nothing to its deposit addresses any more.\n";
+        database.run(connection -> mails.notifyUser(connection, person, "Your account is closed", text));
     }
 
     private void tombstone(final Person person, final long account) {
@@ -129,7 +127,7 @@ record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms,
     }
 
     private void erase(final Person person) {
-        final String key = Person.keyOf(person.email());
+        final String key = EmailAddresses.keyOf(person.email());
         database.run(connection -> {
             Sql.change(
                     connection,

@@ -61,6 +61,9 @@ public final class AccountsContext extends ComponentContext {
                     + "closing of an account wait, so that the owner can stop them. `run` sets 1")
     public Duration addressWait = Duration.ofHours(24);
 
+    /** The exchange's name in e-mail, authenticator apps and passkeys. The caller takes it from BRAND_NAME. */
+    public String brandName = "Exchange";
+
     /** The signing key of the principal with the {@code accounts} role. */
     public Ed25519Key key;
 
@@ -113,6 +116,11 @@ public final class AccountsContext extends ComponentContext {
     /** Returns the URL of the trading page without a trailing slash, for building links. */
     String publicUrl() {
         return publicUrl.toString().replaceAll("/$", "");
+    }
+
+    /** Ends the text of an e-mail with the exchange's name. */
+    String signed(final String text) {
+        return text + "\n" + brandName + "\n";
     }
 
     /** Describes the waiting period of security-sensitive changes for use in e-mail, such as "in 24 hours". */

@@ -32,11 +32,14 @@ public final class AccountsService implements AutoCloseable {
         final AttemptLimiter attempts = new AttemptLimiter(database);
         final KeyCommands commands = new KeyCommands(client);
         mails = new MailQueue(ctx, database);
+        final MailStatus mail = mails.status();
+        metrics.gauge("exchange_mail_up", "0 while the mail server refuses messages", () -> mail.hasOutage() ? 0 : 1);
+        metrics.counter("exchange_mail_given_up_total", "Messages that will never be sent", mail::givenUp);
         final SecurityNotifier notifier = new SecurityNotifier(ctx, database, mails);
         final UserKeys keys = new UserKeys(database, commands, notifier);
         final Passwords passwords = new Passwords(ctx.passwordMemoryKb);
         final Devices devices = new Devices(database);
-        final SecondFactors factors = new SecondFactors(database, attempts, passwords, notifier);
+        final SecondFactors factors = new SecondFactors(ctx.brandName, database, attempts, passwords, notifier);
         final Passkeys passkeys = new Passkeys(ctx, database, notifier);
         final FactorCheck check = new FactorCheck(factors, passkeys, devices);
         final People people = new People(
@@ -57,10 +60,10 @@ public final class AccountsService implements AutoCloseable {
         final PeopleEndpoint endpoint =
                 new LoginHandlers(ctx, links, people, keys, passkeys, check, devices).endpoint();
         new ProfileHandlers(people, firms, keys, factors, passkeys, check, support, closer).addTo(endpoint);
-        new AddressBookHandlers(people, new AddressBook(ctx, database, notifier), keys, check, notifier)
-                .addTo(endpoint);
-        new PasskeyHandlers(people, passkeys, factors, check, attempts).addTo(endpoint);
-        new WithdrawalConfirmations(database, people, check, firms).addTo(endpoint);
+        new AddressBookHandlers(people, new AddressBook(ctx, database, notifier), check).addTo(endpoint);
+        new UndoHandler(database, keys, notifier).addTo(endpoint);
+        new PasskeyHandlers(ctx.brandName, people, passkeys, factors, check, attempts).addTo(endpoint);
+        new WithdrawalConfirmations(database, people, check).addTo(endpoint);
         try {
             server = StatusServer.launch(ctx.bindHost, ctx.port, "accounts", this::health, metrics)
                     .handle(PeopleEndpoint.PATH, endpoint);
@@ -91,7 +94,7 @@ public final class AccountsService implements AutoCloseable {
                 HealthStatus.upOrDegraded(isConnected && database.isReady() && !database.isLost()),
                 isConnected ? "connected" : String.valueOf(client.status().problem()),
                 database.isLost() ? "does not answer" : database.isReady() ? "ready" : "not reached yet",
-                mails.isRefused() ? "the mail server refuses messages: see event=mail_not_sent in the log" : null);
+                mails.status().describe());
     }
 
     @Override

@@ -58,7 +58,10 @@ record AddressBook(AccountsContext context, PeopleDatabase database, SecurityNot
         if (before.stream()
                 .anyMatch(
                         entry -> entry.asset().equals(asset) && entry.address().equals(address))) {
-            throw new RequestRefusal(409, "ADDRESS_KNOWN", "this address is already in your address book");
+            throw new RequestRefusal(
+                    409,
+                    "ADDRESS_KNOWN",
+                    "this address is already in your address book: to change it, remove it first");
         }
         if (before.size() >= MAX_ADDRESSES) {
             throw new RequestRefusal(

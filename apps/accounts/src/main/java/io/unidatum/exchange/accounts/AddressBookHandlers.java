@@ -1,22 +1,17 @@
 package io.unidatum.exchange.accounts;
 
-import io.unidatum.exchange.runtime.bank.Beneficiaries;
-import io.unidatum.exchange.runtime.bank.Iban;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Objects;
 
 /** Handles requests that read or change the user's withdrawal address book. Thread safe. */
-record AddressBookHandlers(
-        People people, AddressBook book, UserKeys keys, FactorCheck factors, SecurityNotifier notifier) {
+record AddressBookHandlers(People people, AddressBook book, FactorCheck factors) {
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("GET addresses", this::list)
                 .with("POST addresses", this::add)
                 .with("PUT addresses", this::change)
-                .with("DELETE addresses", this::remove)
-                .with("POST stop", this::stop);
+                .with("DELETE addresses", this::remove);
     }
 
     private AccountsResponse list(final AccountsRequest request) {
@@ -44,29 +39,24 @@ record AddressBookHandlers(
         return description;
     }
 
+    /** Adds an entry that the gateway has checked and normalised. */
     private AccountsResponse add(final AccountsRequest request) {
         final Person person = people.of(request.token());
-        final String asset = request.text("asset").strip().toUpperCase(Locale.ROOT);
-        if (!asset.matches("[A-Z0-9]{1,16}")) {
-            throw RequestRefusal.invalid("asset", "asset must be a name such as BTC");
-        }
-        final String beneficiary = read("beneficiary", () -> Beneficiaries.normalise(request.optional("beneficiary")));
-        final String address =
-                read("address", () -> Iban.normalise(request.text("address").strip(), !beneficiary.isEmpty()));
-        if (!address.matches("[A-Za-z0-9]{1,64}")) {
-            throw RequestRefusal.invalid("address", "address must be 1 to 64 letters and digits, or an IBAN");
-        }
+        final String asset = word(request, "asset");
+        final String address = word(request, "address");
+        final String beneficiary = Objects.requireNonNullElse(request.optional("beneficiary"), "");
         final String label = request.label();
         factors.require(person, request);
         return AccountsResponse.withMail(book.add(person, label, asset, address, beneficiary));
     }
 
-    private static String read(final String field, final Supplier<String> reader) {
-        try {
-            return reader.get();
-        } catch (final IllegalArgumentException ex) {
-            throw RequestRefusal.invalid(field, ex.getMessage());
+    /** Reads a field that the e-mail shows without quotes, so that not even a gateway can add sentences to it. */
+    private static String word(final AccountsRequest request, final String field) {
+        final String text = request.text(field);
+        if (!text.matches("[A-Za-z0-9]{1,64}")) {
+            throw RequestRefusal.invalid(field, field + " must be 1 to 64 letters and digits");
         }
+        return text;
     }
 
     private AccountsResponse change(final AccountsRequest request) {
@@ -85,17 +75,6 @@ record AddressBookHandlers(
     /** Removes an address. This only restricts withdrawals, so it is allowed even if the second factor was stolen. */
     private AccountsResponse remove(final AccountsRequest request) {
         book.remove(people.of(request.token()), request.id());
-        return AccountsResponse.of(Map.of());
-    }
-
-    /**
-     * Handles the undo link of a security notification. The attacker has a session and may have created keys, so all
-     * are revoked first. If that fails, the link remains usable.
-     */
-    private AccountsResponse stop(final AccountsRequest request) {
-        final String token = request.text("token");
-        keys.revokeAll(notifier.ownerOf(token));
-        notifier.undo(token);
         return AccountsResponse.of(Map.of());
     }
 }

@@ -3,17 +3,12 @@ package io.unidatum.exchange.accounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notifies users by e-mail when a webhook is disabled. The endpoint is marked in the transaction that queues the
  * message, so each is reported once. Thread safe.
  */
 record DisabledWebhooks(AccountsContext context, PeopleDatabase database, MailQueue mails) {
-    private static final Logger LOGGER = LoggerFactory.getLogger(DisabledWebhooks.class);
-    private static final Duration LIFETIME = Duration.ofDays(3);
 
     /** The queue length at which these notifications pause, to leave room for password reset e-mail. */
     private static final int MAX_QUEUED = 1_000;
@@ -66,17 +61,7 @@ record DisabledWebhooks(AccountsContext context, PeopleDatabase database, MailQu
         }
         final Person person = Person.find(connection, next.person());
         if (person != null) {
-            try {
-                mails.enqueue(
-                        connection,
-                        person.email(),
-                        "Webhook disabled",
-                        TEXT.formatted(next.webhook(), next.account()),
-                        LIFETIME);
-            } catch (final RequestRefusal ex) {
-                // An undeliverable address must not block notifications to other owners.
-                LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
-            }
+            mails.notifyUser(connection, person, "Webhook disabled", TEXT.formatted(next.webhook(), next.account()));
         }
         return true;
     }

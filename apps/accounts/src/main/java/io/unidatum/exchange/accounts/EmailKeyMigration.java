@@ -8,8 +8,8 @@ import org.flywaydb.core.api.migration.Context;
 import org.flywaydb.core.api.migration.JavaMigration;
 
 /**
- * Recomputes the lookup key ({@link Person#keyOf}) of users whose e-mail address contains non-ASCII characters. This is
- * a Java migration because SQL cannot convert a domain name to Punycode.
+ * Recomputes the lookup key ({@link EmailAddresses#keyOf}) of users whose e-mail address contains non-ASCII characters.
+ * This is a Java migration because SQL cannot convert a domain name to Punycode.
  */
 final class EmailKeyMigration implements JavaMigration {
     private record Stored(long id, String email) {}
@@ -41,7 +41,7 @@ final class EmailKeyMigration implements JavaMigration {
                 "SELECT person_id, email FROM people.person WHERE email ~ '[^ -~]'",
                 row -> new Stored(row.getLong(1), row.getString(2)));
         for (final Stored person : people) {
-            final String key = Person.keyOf(person.email());
+            final String key = EmailAddresses.keyOf(person.email());
             Sql.change(
                     context.getConnection(),
                     "UPDATE people.person SET email_key = ? WHERE person_id = ?"

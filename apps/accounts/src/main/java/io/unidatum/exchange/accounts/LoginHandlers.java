@@ -25,14 +25,14 @@ record LoginHandlers(
     }
 
     private AccountsResponse invite(final AccountsRequest request) {
-        final String email = Person.checkEmail(request.text("email"));
+        final String email = EmailAddresses.check(request.text("email"));
         return AccountsResponse.withMail(links.invite(email, request.address(), request.flag("reset")));
     }
 
     private AccountsResponse choosePassword(final AccountsRequest request) {
+        // The token is checked first, so that a request without a password shows whether the link still works.
+        final VerificationLinks.Link link = links.find(request.text("token"));
         final String password = request.text("password");
-        final String token = request.text("token");
-        final VerificationLinks.Link link = links.find(token);
         Passwords.check(password, link.email());
         final Person person = people.choosePassword(link, password, request.address());
         links.consume(person, link.email(), request.address());
@@ -42,7 +42,7 @@ record LoginHandlers(
     private AccountsResponse logIn(final AccountsRequest request) {
         if (request.optional("email") == null && request.body().path("passkey").isObject()) {
             final Person person = passkeys.check(request.body().path("passkey"));
-            // A restore locks a log-in by removing its password.
+            // A restore or an undo link locks a log-in by removing its password.
             if (person.passwordHash() == null) {
                 throw new RequestRefusal(401, "WRONG_PASSKEY", "this log-in is locked: reset your password");
             }

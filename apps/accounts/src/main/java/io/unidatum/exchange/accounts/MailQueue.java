@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A transactional outbox for e-mail. Messages are queued in the database and sent by background threads, so a slow mail
@@ -35,11 +36,17 @@ final class MailQueue implements AutoCloseable {
         ORDER BY next_try LIMIT 1 FOR UPDATE SKIP LOCKED
         """;
 
+    private static final String RETRY_NOW = """
+        UPDATE message SET next_try = now()
+        WHERE message_id IN (SELECT message_id FROM message WHERE tries > 0 FOR UPDATE SKIP LOCKED)
+        """;
+
     private final AccountsContext context;
     private final PeopleDatabase database;
     private final Mailer mailer;
     private final ExecutorService senders = Executors.newFixedThreadPool(THREADS, Daemons.named("accounts-mail"));
-    private volatile boolean isRefused;
+    private final MailStatus status = new MailStatus();
+    private volatile boolean hasRetriedAfterStart;
 
     private record QueuedMessage(long id, String to, String subject, String text, int tries, Instant end) {}
 
@@ -64,7 +71,7 @@ final class MailQueue implements AutoCloseable {
             final Connection connection, final String to, final String subject, final String text, final Duration life)
             throws SQLException {
         if (context.isDevelopment()) {
-            return text;
+            return context.signed(text);
         }
         if (context.mailServer().isEmpty()) {
             throw new RequestRefusal(
@@ -74,7 +81,7 @@ final class MailQueue implements AutoCloseable {
                 connection,
                 "INSERT INTO message (recipient, subject, body, expires_at) SELECT ?, ?, ?, ?"
                         + " WHERE (SELECT count(*) FROM message) < " + CAPACITY,
-                Person.checkEmail(to),
+                EmailAddresses.check(to),
                 subject,
                 text,
                 Instant.now().plus(life));
@@ -84,18 +91,29 @@ final class MailQueue implements AutoCloseable {
         return null;
     }
 
-    /** Queues a notification in its own transaction. A failure to queue it is only logged. */
-    void notifyUser(final Person person, final String subject, final String text) {
+    /**
+     * Queues a notification that must not make its transaction fail. If it cannot be queued, it is given up.
+     *
+     * @return the text in development mode, otherwise null.
+     */
+    String notifyUser(final Connection connection, final Person person, final String subject, final String text)
+            throws SQLException {
         try {
-            database.run(connection -> enqueue(connection, person.email(), subject, text, NOTIFICATION_LIFETIME));
+            return enqueue(connection, person.email(), subject, text, NOTIFICATION_LIFETIME);
         } catch (final RequestRefusal ex) {
-            LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
+            giveUp(person.email(), subject, ex.getMessage());
+            return null;
         }
     }
 
-    /** Whether the mail server refused the last message that was tried. */
-    boolean isRefused() {
-        return isRefused;
+    /** Reports a message that will never be sent. The text may contain a link, so it is not logged. */
+    void giveUp(final String to, final String subject, final String reason) {
+        status.onGivenUp();
+        LOGGER.warn("event=mail_given_up to={} subject=\"{}\" reason=\"{}\"", to, subject, reason);
+    }
+
+    MailStatus status() {
+        return status;
     }
 
     /** Sends queued messages until shutdown. The loop must survive any failure, or mail delivery would stop. */
@@ -105,6 +123,7 @@ final class MailQueue implements AutoCloseable {
         try {
             while (!senders.isShutdown()) {
                 try {
+                    retryAfterStart();
                     if (!database.run(this::sendNext)) {
                         Thread.sleep(pollMs);
                     }
@@ -123,6 +142,14 @@ final class MailQueue implements AutoCloseable {
         }
     }
 
+    /** An operator who has corrected a setting and restarted the service need not wait for the next retry. */
+    private void retryAfterStart() {
+        if (!hasRetriedAfterStart) {
+            database.change(RETRY_NOW);
+            hasRetriedAfterStart = true;
+        }
+    }
+
     private boolean sendNext(final Connection connection) throws SQLException {
         final QueuedMessage next = Sql.find(
                 connection,
@@ -135,6 +162,9 @@ final class MailQueue implements AutoCloseable {
                         row.getInt(5),
                         row.getTimestamp(6).toInstant()));
         if (next == null) {
+            if (status.isRetrying() && !Sql.is(connection, "SELECT EXISTS (SELECT FROM message)")) {
+                status.onRetriedElsewhere();
+            }
             return false;
         }
         final Duration wait = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(next.tries(), MAX_DOUBLINGS));
@@ -154,18 +184,17 @@ final class MailQueue implements AutoCloseable {
     private boolean trySend(final QueuedMessage next, final Instant nextTry) {
         try {
             mailer.send(next.to(), next.subject(), next.text());
-            isRefused = false;
+            status.onAccepted();
             return true;
         } catch (final MessagingException | RuntimeException ex) {
-            final String response = Mailer.describeFailure(ex);
-            if (Mailer.isRecipientInvalid(ex)) {
-                LOGGER.info("event=mail_address_refused answer=\"{}\"", response);
-                return true;
+            final MailFailure failure = MailFailure.of(ex);
+            final boolean willRetry = status.onFailure(failure, nextTry.isBefore(next.end()));
+            LOGGER.atLevel(status.hasOutage() ? Level.ERROR : Level.WARN)
+                    .log("event=mail_not_sent tries={} answer=\"{}\"", next.tries() + 1, failure.answer());
+            if (!willRetry) {
+                giveUp(next.to(), next.subject(), failure.answer());
             }
-            isRefused = true;
-            final boolean isLast = nextTry.isAfter(next.end());
-            LOGGER.error("event=mail_not_sent tries={} given_up={} answer=\"{}\"", next.tries() + 1, isLast, response);
-            return isLast;
+            return !willRetry;
         }
     }
 

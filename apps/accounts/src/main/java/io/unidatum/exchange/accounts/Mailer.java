@@ -6,14 +6,13 @@ import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.io.UnsupportedEncodingException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 
 /** Sends messages over SMTP. Thread safe. */
 final class Mailer {
@@ -49,7 +48,12 @@ final class Mailer {
         properties.setProperty(prefix + "starttls.enable", "true");
         // Require TLS with credentials: a man in the middle could otherwise strip STARTTLS and read the password.
         properties.setProperty(prefix + "starttls.required", Boolean.toString(login.length == 2));
-        properties.setProperty(prefix + "ssl.checkserveridentity", "true");
+        // A local relay usually has a self-signed certificate, and no network lies between it and this process.
+        final boolean isLocalRelay = login.length == 0 && isLoopback(server.getHost());
+        properties.setProperty(prefix + "ssl.checkserveridentity", Boolean.toString(!isLocalRelay));
+        if (isLocalRelay) {
+            properties.setProperty(prefix + "ssl.trust", "*");
+        }
         properties.setProperty(prefix + "connectiontimeout", timeoutMs);
         properties.setProperty(prefix + "timeout", timeoutMs);
         properties.setProperty(prefix + "writetimeout", timeoutMs);
@@ -57,10 +61,10 @@ final class Mailer {
         properties.setProperty(prefix + "quitwait", "false");
         final Session session = Session.getInstance(properties);
         final MimeMessage message = new MimeMessage(session);
-        message.setFrom(new InternetAddress(context.mailSender));
+        message.setFrom(sender());
         message.setRecipient(Message.RecipientType.TO, new InternetAddress(to));
-        message.setSubject(subject, StandardCharsets.UTF_8.name());
-        message.setText(text, StandardCharsets.UTF_8.name());
+        message.setSubject(context.brandName + ": " + subject, StandardCharsets.UTF_8.name());
+        message.setText(context.signed(text), StandardCharsets.UTF_8.name());
         if (login.length == 2) {
             Transport.send(message, login[0], login[1]);
         } else {
@@ -68,29 +72,19 @@ final class Mailer {
         }
     }
 
-    /**
-     * Returns whether the recipient's address is invalid. Servers also reject recipients because of the sender or this
-     * host, so the enhanced status code (RFC 3463) is needed to distinguish the cases.
-     */
-    static boolean isRecipientInvalid(final Exception failure) {
-        return causes(failure)
-                .anyMatch(cause -> cause instanceof SMTPAddressFailedException refused
-                        && refused.getMessage().matches("(?s)55[03][ -]5\\.1\\..*"));
+    private InternetAddress sender() throws MessagingException {
+        final InternetAddress sender = new InternetAddress(context.mailSender);
+        try {
+            sender.setPersonal(context.brandName, StandardCharsets.UTF_8.name());
+        } catch (final UnsupportedEncodingException ex) {
+            throw new IllegalStateException(ex);
+        }
+        return sender;
     }
 
-    /** Joins the messages of the failure and its causes, including the server's reply, into one line. */
-    static String describeFailure(final Exception failure) {
-        return causes(failure)
-                .map(cause -> String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " "))
-                .distinct()
-                .collect(Collectors.joining("; "));
-    }
-
-    private static Stream<Throwable> causes(final Exception failure) {
-        return Stream.iterate(
-                failure,
-                cause -> cause != null,
-                cause -> cause instanceof MessagingException outer ? outer.getNextException() : cause.getCause());
+    /** Whether a host is this machine. Names are not resolved, because a forged DNS answer must not weaken TLS. */
+    static boolean isLoopback(final String host) {
+        return host.matches("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     }
 
     /** Returns the URL-decoded user and password, or an empty array if there are none. Either may contain %3A. */

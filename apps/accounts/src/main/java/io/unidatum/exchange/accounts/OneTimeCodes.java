@@ -49,8 +49,13 @@ public final class OneTimeCodes {
 
     /** Returns the otpauth URI that provisions an authenticator app with a Base32 secret. */
     public static String uri(final String issuer, final String name, final String secret) {
-        final String label = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-        return "otpauth://totp/" + issuer + ":" + label + "?secret=" + secret + "&issuer=" + issuer;
+        // Apps split the label at its first colon, even an encoded one.
+        final String encoded = encode(issuer.replace(":", ""));
+        return "otpauth://totp/" + encoded + ":" + encode(name) + "?secret=" + secret + "&issuer=" + encoded;
+    }
+
+    private static String encode(final String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** Encodes a secret as Base32 without padding. */

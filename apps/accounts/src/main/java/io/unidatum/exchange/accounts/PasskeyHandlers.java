@@ -10,7 +10,12 @@ import java.util.Map;
 
 /** Handles requests that add or remove passkeys, and supplies the WebAuthn options for browsers. Thread safe. */
 record PasskeyHandlers(
-        People people, Passkeys passkeys, SecondFactors factors, FactorCheck check, AttemptLimiter attempts) {
+        String brandName,
+        People people,
+        Passkeys passkeys,
+        SecondFactors factors,
+        FactorCheck check,
+        AttemptLimiter attempts) {
     private static final int MAX_CHALLENGES = 100;
     private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
     private static final String TYPE = "public-key";
@@ -36,7 +41,7 @@ record PasskeyHandlers(
         final byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(person.id()).array();
         final Map<String, Object> options = new LinkedHashMap<>();
         options.put("challenge", passkeys.challenge());
-        options.put("rp", Map.of("id", passkeys.site(), "name", "Exchange"));
+        options.put("rp", Map.of("id", passkeys.site(), "name", brandName));
         options.put(
                 "user",
                 Map.of("id", encoder.encodeToString(id), "name", person.email(), "displayName", person.email()));
@@ -56,6 +61,10 @@ record PasskeyHandlers(
 
     private AccountsResponse add(final AccountsRequest request) {
         final Person person = people.of(request.token());
+        return factors.repeatable(person, request, () -> add(person, request));
+    }
+
+    private AccountsResponse add(final Person person, final AccountsRequest request) {
         final String label = request.label();
         final JsonNode credential = request.body().path("credential");
         if (!credential.isObject()) {
@@ -65,7 +74,7 @@ record PasskeyHandlers(
         final String message = passkeys.add(person, label, credential);
         final Map<String, Object> body = new LinkedHashMap<>();
         // Password logins now require a second factor, so the user needs a fallback if the device is lost.
-        final List<String> codes = factors.firstRecoveryCodes(person);
+        final List<String> codes = factors.firstRecoveryCodes(person, request);
         if (!codes.isEmpty()) {
             body.put("recovery_codes", codes);
         }

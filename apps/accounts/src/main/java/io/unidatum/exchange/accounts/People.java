@@ -42,11 +42,16 @@ record People(
             reportChange(connection, link);
             if (link.person() != 0) {
                 SupportRequests.requireFree(connection, email);
+                // A link for the old address would otherwise open a new account, even while sign-up is off.
+                Sql.change(
+                        connection,
+                        "DELETE FROM link WHERE email_key = (SELECT email_key FROM person WHERE person_id = ?)",
+                        link.person());
                 Sql.change(
                         connection,
                         "UPDATE person SET email = ?, email_key = ? WHERE person_id = ?",
                         email,
-                        Person.keyOf(email),
+                        EmailAddresses.keyOf(email),
                         link.person());
             }
             Sql.change(
@@ -54,7 +59,7 @@ record People(
                     "INSERT INTO person (email, email_key, password_hash) VALUES (?, ?, ?)"
                             + " ON CONFLICT (email_key) DO UPDATE SET password_hash = excluded.password_hash",
                     email,
-                    Person.keyOf(email),
+                    EmailAddresses.keyOf(email),
                     hash);
             return Person.find(connection, email);
         });
@@ -111,7 +116,7 @@ record People(
             final String password,
             final Consumer<Person> secondFactor,
             final AccountsRequest request) {
-        final String key = Person.keyOf(email);
+        final String key = EmailAddresses.keyOf(email);
         final Person person = database.run(connection -> Person.find(connection, email));
         final boolean isKnownDevice = devices.knows(person, request.device());
         final String own = "log-in " + key + (isKnownDevice ? " by known device" : " from " + request.address());

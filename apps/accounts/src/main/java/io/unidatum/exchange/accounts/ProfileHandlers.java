@@ -45,6 +45,9 @@ record ProfileHandlers(
                 .toList();
         final Map<String, Object> profile = new LinkedHashMap<>();
         profile.put("email", person.email());
+        profile.put(
+                "pending_emails",
+                support.pendingEmails(person).stream().map(PendingEmail::toJson).toList());
         profile.put("account", Long.toString(person.account()));
         profile.put("second_factor", person.hasSecondFactor());
         profile.put("authenticator_app", factors.hasApp(person));
@@ -145,19 +148,21 @@ record ProfileHandlers(
     private AccountsResponse beginSecondFactor(final AccountsRequest request) {
         final Person person = people.of(request.token());
         final String secret = factors.begin(person);
-        final String uri = SecondFactors.uri(person, secret);
+        final String uri = factors.uri(person, secret);
         return AccountsResponse.of(
                 Map.of("secret", secret, "uri", uri, "qr_path", QrCodes.path(uri), "qr_size", QrCodes.size(uri)));
     }
 
     private AccountsResponse renewRecoveryCodes(final AccountsRequest request) {
         final Person person = people.of(request.token());
-        check.require(person, request);
-        return AccountsResponse.of(Map.of("recovery_codes", factors.renewRecoveryCodes(person)));
+        return factors.repeatable(person, request, () -> {
+            check.require(person, request);
+            return AccountsResponse.of(Map.of("recovery_codes", factors.renewRecoveryCodes(person, request)));
+        });
     }
 
     private AccountsResponse changeEmail(final AccountsRequest request) {
-        final String email = Person.checkEmail(request.text("email"));
+        final String email = EmailAddresses.check(request.text("email"));
         final Person person = people.of(request.token());
         check.require(person, request);
         return AccountsResponse.withMail(support.submit(person, Kind.EMAIL, email, FundAmounts.NONE));
@@ -182,11 +187,15 @@ record ProfileHandlers(
     /** Enables, replaces or disables the authenticator app. The current second factor, if any, is required. */
     private AccountsResponse changeSecondFactor(final AccountsRequest request) {
         final Person person = people.of(request.token());
-        check.require(person, request, "present_code");
+        final Runnable presentFactor = () -> check.require(person, request, "present_code");
         if (request.optional("code") == null) {
+            presentFactor.run();
             factors.disableApp(person);
             return AccountsResponse.of(Map.of());
         }
-        return AccountsResponse.of(Map.of("recovery_codes", factors.confirm(person, request.text("code"))));
+        return factors.repeatable(
+                person,
+                request,
+                () -> AccountsResponse.of(Map.of("recovery_codes", factors.confirm(person, request, presentFactor))));
     }
 }

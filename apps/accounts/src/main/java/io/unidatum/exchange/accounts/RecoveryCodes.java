@@ -1,13 +1,21 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
 
-/** Manages single-use codes that substitute for a lost second factor. Only their hashes are stored. Thread safe. */
+/**
+ * Manages single-use codes that substitute for a lost second factor. Only their hashes are stored. The codes are
+ * derived from the request that creates them, so that a client whose response was lost can get them again. Thread safe.
+ */
 final class RecoveryCodes {
     private static final int COUNT = 10;
     private static final int LENGTH = 10;
@@ -21,24 +29,51 @@ final class RecoveryCodes {
         this.passwords = passwords;
     }
 
-    /** Replaces the person's codes, and returns the new ones, which are to be shown once. */
-    List<String> renew(final Connection connection, final Person person) throws SQLException {
+    /** Replaces the person's codes, and returns the new ones. */
+    List<String> renew(final Connection connection, final Person person, final AccountsRequest request)
+            throws SQLException {
         Sql.change(connection, "DELETE FROM recovery_code WHERE person_id = ?", person.id());
-        final List<String> codes = new ArrayList<>();
         // The codes share one salt, so that a lookup needs only one hash.
         final byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        for (int i = 0; i < COUNT; i++) {
-            final String code = next();
-            codes.add(code);
+        final List<String> codes = derive(request, salt);
+        for (final String code : codes) {
             Sql.change(
                     connection,
-                    "INSERT INTO recovery_code (person_id, code_hash, salt) VALUES (?, ?, ?)",
+                    "INSERT INTO recovery_code (person_id, code_hash, salt, repeatable_until)"
+                            + " VALUES (?, ?, ?, now() + interval '10 minutes')",
                     person.id(),
                     passwords.hash(code, salt),
                     salt);
         }
         return codes;
+    }
+
+    /** Returns the person's codes if the same request has just created them, and otherwise an empty list. */
+    List<String> repeat(final Connection connection, final Person person, final AccountsRequest request)
+            throws SQLException {
+        final byte[] salt = Sql.find(
+                connection,
+                "SELECT salt FROM recovery_code WHERE person_id = ? AND repeatable_until > now() LIMIT 1",
+                row -> row.getBytes(1),
+                person.id());
+        if (salt == null) {
+            return List.of();
+        }
+        final List<String> codes = derive(request, salt);
+        final boolean isSame = Sql.is(
+                connection,
+                "SELECT EXISTS (SELECT FROM recovery_code WHERE person_id = ? AND code_hash = ?)",
+                person.id(),
+                passwords.hash(codes.get(0), salt));
+        return isSame ? codes : List.of();
+    }
+
+    /** Removes codes that have outlived the last second factor, so that they do not work for the next one. */
+    static void removeWithoutFactor(final Connection connection, final Person person) throws SQLException {
+        if (!Person.find(connection, person.id()).hasSecondFactor()) {
+            Sql.change(connection, "DELETE FROM recovery_code WHERE person_id = ?", person.id());
+        }
     }
 
     boolean hasAny(final Connection connection, final Person person) throws SQLException {
@@ -63,11 +98,19 @@ final class RecoveryCodes {
                 == 1;
     }
 
-    private String next() {
-        final StringBuilder code = new StringBuilder();
-        for (int i = 0; i < LENGTH; i++) {
-            code.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
+    /** Derives codes from the session token, which the database lacks, and the salt, which the client lacks. */
+    private static List<String> derive(final AccountsRequest request, final byte[] salt) {
+        final HKDFBytesGenerator generator = new HKDFBytesGenerator(new SHA256Digest());
+        generator.init(new HKDFParameters(
+                request.token().getBytes(StandardCharsets.UTF_8),
+                salt,
+                request.body().toString().getBytes(StandardCharsets.UTF_8)));
+        final List<String> codes = new ArrayList<>();
+        final byte[] bytes = new byte[LENGTH];
+        while (codes.size() < COUNT) {
+            generator.generateBytes(bytes, 0, LENGTH);
+            codes.add(OneTimeCodes.base32(bytes).substring(0, LENGTH).toLowerCase(Locale.ROOT));
         }
-        return code.toString();
+        return codes;
     }
 }

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** Manages authenticator apps (TOTP, RFC 6238) and their recovery codes. Thread safe. */
 final class SecondFactors {
@@ -15,16 +17,19 @@ final class SecondFactors {
     private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
 
     private final SecureRandom random = new SecureRandom();
+    private final String issuer;
     private final RecoveryCodes recoveryCodes;
     private final PeopleDatabase database;
     private final AttemptLimiter attempts;
     private final SecurityNotifier notifier;
 
     SecondFactors(
+            final String issuer,
             final PeopleDatabase database,
             final AttemptLimiter attempts,
             final Passwords passwords,
             final SecurityNotifier notifier) {
+        this.issuer = issuer;
         this.notifier = notifier;
         this.database = database;
         this.attempts = attempts;
@@ -40,16 +45,26 @@ final class SecondFactors {
     }
 
     /** Returns the provisioning URI for an authenticator app. */
-    static String uri(final Person person, final String secret) {
-        return OneTimeCodes.uri("Exchange", person.email(), secret);
+    String uri(final Person person, final String secret) {
+        return OneTimeCodes.uri(issuer, person.email(), secret);
     }
 
-    /** Completes enrolment with a valid code and returns new recovery codes, which are shown once. */
-    List<String> confirm(final Person person, final String code) {
-        attempts.take("code " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
+    /**
+     * Completes enrolment with the request's code, and returns new recovery codes.
+     *
+     * @param presentFactor checks the current second factor. It uses up a code, so the new code is checked first.
+     */
+    List<String> confirm(final Person person, final AccountsRequest request, final Runnable presentFactor) {
+        final String code = request.text("code");
+        final Instant now = Instant.now();
+        attempts.take(newCodes(person), MAX_ATTEMPTS, LIMIT_WINDOW);
+        if (database.run(connection -> matchingStep(connection, person, "totp_pending", code, now)) < 0) {
+            throw wrongCode();
+        }
+        presentFactor.run();
         final List<String> codes = database.run(connection -> {
             // The last used step belongs to the old secret, so it does not restrict the first code of the new one.
-            final long step = matchingStep(connection, person, "totp_pending", code);
+            final long step = matchingStep(connection, person, "totp_pending", code, now);
             if (step < 0) {
                 throw wrongCode();
             }
@@ -65,20 +80,51 @@ final class SecondFactors {
                     "Authenticator app turned on",
                     "An authenticator app now protects your account. If you have not saved your recovery codes,"
                             + " create new ones under Security and API keys.");
-            return recoveryCodes.renew(connection, person);
+            return recoveryCodes.renew(connection, person, request);
         });
-        attempts.reset("code " + person.id());
+        attempts.reset(newCodes(person));
         return codes;
     }
 
-    /** Creates and returns recovery codes if the user has none; otherwise returns an empty list. */
-    List<String> firstRecoveryCodes(final Person person) {
-        return database.run(connection ->
-                recoveryCodes.hasAny(connection, person) ? List.of() : recoveryCodes.renew(connection, person));
+    /** Creates recovery codes for the user's first second factor, or if none are left. Otherwise returns none. */
+    List<String> firstRecoveryCodes(final Person person, final AccountsRequest request) {
+        return database.run(connection -> {
+            lock(connection, person);
+            return person.hasSecondFactor() && recoveryCodes.hasAny(connection, person)
+                    ? List.of()
+                    : recoveryCodes.renew(connection, person, request);
+        });
+    }
+
+    /**
+     * Makes a change that responds with recovery codes. If the request repeats one whose response was lost, its proof
+     * is used up, and it gets the same codes again. Only a refusal that an attempt limit has admitted leads there, so
+     * the holder of a stolen session cannot search for the request.
+     */
+    AccountsResponse repeatable(
+            final Person person, final AccountsRequest request, final Supplier<AccountsResponse> change) {
+        try {
+            return change.get();
+        } catch (final RequestRefusal ex) {
+            if (ex.status() != 401) {
+                throw ex;
+            }
+            final List<String> codes = database.run(connection -> {
+                // The first request may still be hashing its codes.
+                lock(connection, person);
+                return recoveryCodes.repeat(connection, person, request);
+            });
+            if (codes.isEmpty()) {
+                throw ex;
+            }
+            attempts.reset(newCodes(person));
+            attempts.reset(codes(person, true));
+            return AccountsResponse.of(Map.of("recovery_codes", codes));
+        }
     }
 
     /** Replaces all recovery codes. The caller has checked the second factor. */
-    List<String> renewRecoveryCodes(final Person person) {
+    List<String> renewRecoveryCodes(final Person person, final AccountsRequest request) {
         if (!person.hasSecondFactor()) {
             throw new RequestRefusal(409, "NO_SECOND_FACTOR", "set up an authenticator app or a passkey first");
         }
@@ -86,9 +132,9 @@ final class SecondFactors {
         attempts.take("recovery codes " + person.id(), MAX_ATTEMPTS, LIMIT_WINDOW);
         return database.run(connection -> {
             // Concurrent renewals would leave two sets with different salts.
-            Sql.execute(connection, "SELECT FROM person WHERE person_id = ? FOR UPDATE", person.id());
+            lock(connection, person);
             notifier.inform(connection, person, "New recovery codes", "Your recovery codes were replaced.");
-            return recoveryCodes.renew(connection, person);
+            return recoveryCodes.renew(connection, person, request);
         });
     }
 
@@ -109,7 +155,7 @@ final class SecondFactors {
             throw new RequestRefusal(
                     401, "CODE_NEEDED", "enter a code from your authenticator app, a recovery code, or use a passkey");
         }
-        final String subject = "code " + person.id() + (isKnownDevice ? " by known device" : "");
+        final String subject = codes(person, isKnownDevice);
         attempts.take(subject, MAX_ATTEMPTS, LIMIT_WINDOW);
         final boolean isValid = database.run(
                 connection -> consumeTotp(connection, person, code) || useRecoveryCode(connection, person, code));
@@ -131,15 +177,11 @@ final class SecondFactors {
     /** Disables the authenticator app. Recovery codes are kept if the user still has a passkey. */
     void disableApp(final Person person) {
         database.run(connection -> {
-            Sql.change(
-                    connection,
-                    "DELETE FROM recovery_code r WHERE person_id = ?"
-                            + " AND NOT EXISTS (SELECT FROM passkey p WHERE p.person_id = r.person_id)",
-                    person.id());
             final int ended = Sql.change(
                     connection,
                     "UPDATE person SET totp_secret = NULL WHERE person_id = ? AND totp_secret IS NOT NULL",
                     person.id());
+            RecoveryCodes.removeWithoutFactor(connection, person);
             if (ended > 0) {
                 notifier.inform(
                         connection,
@@ -171,7 +213,7 @@ final class SecondFactors {
     /** Consumes a TOTP code. Returns false unless it is within one step of now and newer than the last code used. */
     private boolean consumeTotp(final Connection connection, final Person person, final String code)
             throws SQLException {
-        final long step = matchingStep(connection, person, "totp_secret", code);
+        final long step = matchingStep(connection, person, "totp_secret", code, Instant.now());
         return step >= 0
                 && Sql.change(
                                 connection,
@@ -184,14 +226,28 @@ final class SecondFactors {
 
     /** Locks the user's row, and returns the time step in which the column's secret gives the code, or -1. */
     private static long matchingStep(
-            final Connection connection, final Person person, final String column, final String code)
+            final Connection connection, final Person person, final String column, final String code, final Instant now)
             throws SQLException {
         final byte[] secret = Sql.find(
                 connection,
                 "SELECT " + column + " FROM person WHERE person_id = ? FOR UPDATE",
                 row -> row.getBytes(1),
                 person.id());
-        return secret == null ? -1 : OneTimeCodes.stepOf(secret, code, Instant.now());
+        return secret == null ? -1 : OneTimeCodes.stepOf(secret, code, now);
+    }
+
+    private static void lock(final Connection connection, final Person person) throws SQLException {
+        Sql.execute(connection, "SELECT FROM person WHERE person_id = ? FOR UPDATE", person.id());
+    }
+
+    /** Names the attempt limit for codes of the current second factor. */
+    private static String codes(final Person person, final boolean isKnownDevice) {
+        return "code " + person.id() + (isKnownDevice ? " by known device" : "");
+    }
+
+    /** Names the attempt limit for codes of an app that is being set up. */
+    private static String newCodes(final Person person) {
+        return "new code " + person.id();
     }
 
     /** Normalises a code, which users may enter with spaces, hyphens or capitals. */

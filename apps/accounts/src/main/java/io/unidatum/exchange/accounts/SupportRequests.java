@@ -104,7 +104,7 @@ public final class SupportRequests {
 
     /** Normalises an e-mail address into the lookup key {@code people.person.email_key}. */
     public static String keyOf(final String email) {
-        return Person.keyOf(email);
+        return EmailAddresses.keyOf(email);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class SupportRequests {
      * @throws SQLException on a database error.
      */
     public List<Customer> find(final String text) throws SQLException {
-        final String key = Person.keyOf(text);
+        final String key = EmailAddresses.keyOf(text);
         return run(connection -> Sql.list(
                 connection,
                 CUSTOMERS,
@@ -196,7 +196,7 @@ public final class SupportRequests {
      * @throws SQLException on a database error.
      */
     public String checkNew(final String email) throws SQLException {
-        final String address = Person.checkEmail(email);
+        final String address = EmailAddresses.check(email);
         return run(connection -> {
             requireFree(connection, address);
             return address;
@@ -205,7 +205,10 @@ public final class SupportRequests {
 
     /** Throws if the e-mail address is already registered. */
     static void requireFree(final Connection connection, final String email) throws SQLException {
-        if (Sql.is(connection, "SELECT EXISTS (SELECT FROM people.person WHERE email_key = ?)", Person.keyOf(email))) {
+        if (Sql.is(
+                connection,
+                "SELECT EXISTS (SELECT FROM people.person WHERE email_key = ?)",
+                EmailAddresses.keyOf(email))) {
             throw new RequestRefusal(409, "EMAIL_TAKEN", "this e-mail address already has an account");
         }
     }

@@ -6,6 +6,7 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SupportWorker implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SupportWorker.class);
+    private static final String SUBJECT = "Your account is about to change";
     private static final int MAX_EMAIL_CHANGES = 5;
     private static final Duration LIMIT_WINDOW = Duration.ofDays(1);
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(10);
@@ -151,6 +153,10 @@ final class SupportWorker implements AutoCloseable {
         });
     }
 
+    List<PendingEmail> pendingEmails(final Person person) {
+        return PendingEmail.list(database, person);
+    }
+
     private boolean announce(final Connection connection) throws SQLException {
         final Case next = Sql.find(connection, APPROVED, SupportWorker::read);
         if (next == null) {
@@ -164,7 +170,7 @@ final class SupportWorker implements AutoCloseable {
             if (ex.status() != 400 && !context.mailServer().isEmpty()) {
                 throw ex;
             }
-            LOGGER.warn("event=owner_not_told account={} reason=\"{}\"", person.account(), ex.getMessage());
+            mails.giveUp(person.email(), SUBJECT, ex.getMessage());
         }
         return true;
     }
@@ -188,7 +194,7 @@ final class SupportWorker implements AutoCloseable {
         return notifier.notifyWithUndo(
                 connection,
                 person,
-                "Your account is about to change",
+                SUBJECT,
                 what + context.describeWaitingPeriod()
                         + (it.kind() == Kind.CLOSE ? ", but not while it is blocked" : "")
                         + ". All your sessions and API keys will end. You can stop this until "
@@ -229,7 +235,8 @@ final class SupportWorker implements AutoCloseable {
                 return true;
             }
             result = ex.getMessage();
-            mails.notifyUser(person, "Your account", "Your request was not carried out: " + result + ".\n");
+            final String text = "Your request was not carried out: " + result + ".\n";
+            database.run(connection -> mails.notifyUser(connection, person, "Your account", text));
         }
         final String outcome = result;
         database.change(

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -197,6 +198,7 @@ final class UserKeys {
         });
         try {
             commands.set(key, true);
+            requireSamePassword(person);
         } catch (final RequestRefusal ex) {
             if (KeyCommands.lacksRoomForKey(ex)) {
                 // The cluster never stored this key. Delete its row, so that later requests reuse the id of a key that
@@ -208,6 +210,14 @@ final class UserKeys {
             throw ex;
         }
         return key;
+    }
+
+    /** A change or removal of the password revokes all keys, but misses a key that is still being created. */
+    private void requireSamePassword(final Person person) {
+        final Person now = database.run(connection -> Person.find(connection, person.id()));
+        if (now == null || !Objects.equals(now.passwordHash(), person.passwordHash())) {
+            throw new RequestRefusal(401, "NOT_LOGGED_IN", "the password has just changed: log in again");
+        }
     }
 
     private static void put(

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -34,33 +36,37 @@ record VerificationLinks(AccountsContext context, PeopleDatabase database, Attem
      */
     String invite(final String email, final String address, final boolean isReset) {
         attempts.take(FROM + address, MAX_PER_CLIENT, LIMIT_WINDOW);
-        attempts.take("mail-to " + Person.keyOf(email), MAX_PER_RECIPIENT, LIMIT_WINDOW);
+        attempts.take("mail-to " + EmailAddresses.keyOf(email), MAX_PER_RECIPIENT, LIMIT_WINDOW);
         final String token = Tokens.random();
         return database.run(connection -> {
-            final boolean isKnown = Person.find(connection, email) != null;
+            final Person known = Person.find(connection, email);
+            final boolean isKnown = known != null;
             if (!isKnown && (isReset || !context.signUpOpen)) {
                 return null;
             }
-            Sql.change(connection, "DELETE FROM link WHERE expires_at < now()");
-            Sql.change(
-                    connection,
-                    "INSERT INTO link (token_hash, email, email_key, expires_at) VALUES (?, ?, ?, ?)",
-                    Tokens.hash(token),
-                    email,
-                    Person.keyOf(email),
-                    Instant.now().plus(LIFETIME));
+            // Different addresses can share a key, so a user's link goes only to the address that the user verified.
+            final String to = isKnown ? EmailAddresses.check(known.email()) : email;
+            allowPassword(connection, token, to, LIFETIME);
             final String text = (isKnown
                             ? "Choose a new password. This ends all your sessions and API keys"
                             : "Choose a password and open your new account")
                     + ":\n\n" + context.publicUrl() + "/#choose-password=" + token + "\n\nThe link works for "
                     + LIFETIME.toHours() + " hours. If you did not ask for it, ignore this e-mail.\n";
-            return mails.enqueue(
-                    connection,
-                    email,
-                    isKnown ? "Reset your password" : "Open your account at the exchange",
-                    text,
-                    LIFETIME);
+            return mails.enqueue(connection, to, isKnown ? "Reset your password" : "Open your account", text, LIFETIME);
         });
+    }
+
+    /** Lets the holder of a token choose the password for an address. */
+    static void allowPassword(final Connection connection, final String token, final String email, final Duration life)
+            throws SQLException {
+        Sql.change(connection, "DELETE FROM link WHERE expires_at < now()");
+        Sql.change(
+                connection,
+                "INSERT INTO link (token_hash, email, email_key, expires_at) VALUES (?, ?, ?, ?)",
+                Tokens.hash(token),
+                email,
+                EmailAddresses.keyOf(email),
+                Instant.now().plus(life));
     }
 
     /** Sends a link to the user's new address. The old address and password remain valid until the link is used. */
@@ -73,14 +79,14 @@ record VerificationLinks(AccountsContext context, PeopleDatabase database, Attem
                     "INSERT INTO link (token_hash, email, email_key, expires_at, person_id) VALUES (?, ?, ?, ?, ?)",
                     Tokens.hash(token),
                     email,
-                    Person.keyOf(email),
+                    EmailAddresses.keyOf(email),
                     Instant.now().plus(EMAIL_CHANGE_LIFETIME),
                     person.id());
             return mails.enqueue(
                     connection,
                     email,
                     "Confirm your new e-mail address",
-                    "Choose a password to use this address for your account at the exchange. This ends all your"
+                    "Choose a password to use this address for your account. This ends all your"
                             + " sessions and API keys:\n\n" + context.publicUrl() + "/#choose-password=" + token
                             + "\n\nThe link works for " + EMAIL_CHANGE_LIFETIME.toDays() + " days.\n",
                     EMAIL_CHANGE_LIFETIME);
@@ -112,7 +118,7 @@ record VerificationLinks(AccountsContext context, PeopleDatabase database, Attem
             return Sql.change(
                     connection,
                     "DELETE FROM link WHERE email_key = ? OR email = ? OR person_id = ?",
-                    Person.keyOf(email),
+                    EmailAddresses.keyOf(email),
                     email,
                     person.id());
         });

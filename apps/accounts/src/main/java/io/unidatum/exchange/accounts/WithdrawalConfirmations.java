@@ -6,24 +6,28 @@ import java.util.UUID;
 
 /**
  * Checks the second factor before a gateway sends a session's withdrawal. A code works only once, so the confirmation
- * is stored under the request's id: a retry needs no new code, and one code never pays twice. Thread safe.
+ * is stored under the request's id, and a retry with the same terms needs no new code. One code never pays twice,
+ * because the gateways execute a request id once. Thread safe.
  */
-record WithdrawalConfirmations(PeopleDatabase database, People people, FactorCheck factors, Firms firms) {
-    /** Claims a request id. The claim expires soon after the gateway's timeout, in case this process dies mid-check. */
+record WithdrawalConfirmations(PeopleDatabase database, People people, FactorCheck factors) {
+    /**
+     * Claims a request id. The claim expires soon after the gateway's timeout, in case this process dies mid-check.
+     * It replaces a confirmation of other terms, since the cluster may have refused those. Only version 0.6.0 reads
+     * {@code after_id}.
+     */
     private static final String CLAIM = """
-            INSERT INTO withdrawal_confirmation (person_id, request_id, terms, after_id, expires_at)
-            SELECT ?, ?, ?, coalesce(max(withdrawal_id), 0), now() + interval '15 seconds' FROM public.withdrawals
-            ON CONFLICT DO NOTHING""";
+            INSERT INTO withdrawal_confirmation AS earlier (person_id, request_id, terms, after_id, expires_at)
+            VALUES (?, ?, ?, 0, now() + interval '15 seconds')
+            ON CONFLICT (person_id, request_id) DO UPDATE
+              SET terms = excluded.terms, confirmed = false, expires_at = excluded.expires_at
+              WHERE earlier.confirmed AND earlier.terms <> excluded.terms""";
 
     private static final String WHERE = " WHERE person_id = ? AND request_id = ?";
     private static final String CONFIRM =
             "UPDATE withdrawal_confirmation SET confirmed = true, expires_at = now() + interval '5 minutes'" + WHERE
                     + " AND terms = ?";
-    private static final String EXECUTED = """
-            SELECT withdrawal_id, requested_sequence, (extract(epoch FROM requested_at) * 1000000000)::bigint
-            FROM public.withdrawals WHERE account_id = ? AND withdrawal_id > ? AND request_id = ?""";
-
-    private record Confirmation(String terms, long afterId) {}
+    private static final String IS_CONFIRMED =
+            "SELECT EXISTS (SELECT FROM withdrawal_confirmation" + WHERE + " AND terms = ? AND confirmed)";
 
     void addTo(final PeopleEndpoint endpoint) {
         endpoint.with("POST withdrawal", this::confirm);
@@ -38,7 +42,11 @@ record WithdrawalConfirmations(PeopleDatabase database, People people, FactorChe
         final UUID id = UUID.fromString(request.body().path("request_id").asText());
         final String terms = request.body().path("terms").asText();
         if (!claim(person, id, terms)) {
-            return retry(person, id, terms);
+            // A gateway of version 0.6.0 does not look for the first attempt, and could pay it again.
+            if (!request.body().path("is_looked_up").asBoolean() || !isConfirmed(person, id, terms)) {
+                throw busy();
+            }
+            return AccountsResponse.of(Map.of());
         }
         try {
             factors.require(person, request);
@@ -63,32 +71,8 @@ record WithdrawalConfirmations(PeopleDatabase database, People people, FactorChe
         });
     }
 
-    /**
-     * Handles the retry of a confirmed request, and returns its withdrawal if it has already been executed. The
-     * withdrawal is looked up in the ledger, because the cluster discards a request id long before the confirmation
-     * expires.
-     */
-    private AccountsResponse retry(final Person person, final UUID id, final String terms) {
-        final Confirmation first = database.find(
-                "SELECT terms, after_id FROM withdrawal_confirmation" + WHERE + " AND confirmed",
-                row -> new Confirmation(row.getString(1), row.getLong(2)),
-                person.id(),
-                id);
-        if (first == null) {
-            throw busy();
-        }
-        if (!first.terms().equals(terms)) {
-            throw new RequestRefusal(
-                    409, "REQUEST_ID_REUSED", "this Idempotency-Key was used for another request: use a new key");
-        }
-        firms.awaitLedger();
-        final Map<String, Long> executed = database.find(
-                EXECUTED,
-                row -> Map.of("withdrawal_id", row.getLong(1), "sequence", row.getLong(2), "time_ns", row.getLong(3)),
-                person.account(),
-                first.afterId(),
-                id);
-        return AccountsResponse.of(executed == null ? Map.of() : executed);
+    private boolean isConfirmed(final Person person, final UUID id, final String terms) {
+        return database.run(connection -> Sql.is(connection, IS_CONFIRMED, person.id(), id, terms));
     }
 
     private static RequestRefusal busy() {

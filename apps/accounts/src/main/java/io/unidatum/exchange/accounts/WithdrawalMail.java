@@ -59,7 +59,7 @@ record WithdrawalMail(PeopleDatabase database, SecurityNotifier notifier) {
         for (final Map.Entry<Long, String> text : texts.entrySet()) {
             final Person person = Person.find(connection, text.getKey());
             if (person != null) {
-                notifier.inform(connection, person, "Withdrawal requested", text.getValue());
+                notifier.inform(connection, person, "Withdrawal requested", text.getValue() + howToCancel());
             }
         }
         Sql.change(
@@ -67,6 +67,11 @@ record WithdrawalMail(PeopleDatabase database, SecurityNotifier notifier) {
                 "UPDATE withdrawal_mail SET last_id = ?",
                 batch.get(batch.size() - 1).id());
         return batch.size() == BATCH;
+    }
+
+    private String howToCancel() {
+        return "\n\nIf you did not request a withdrawal, cancel it at once under Funds. A payment that has been sent"
+                + " cannot be cancelled.\n\n" + notifier.context().publicUrl() + "/#/funds";
     }
 
     /** Words a beneficiary, who may be empty, to follow an address. An intruder may have written the name. */

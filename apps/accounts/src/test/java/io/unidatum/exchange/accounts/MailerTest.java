@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.auth.LoginFailedException;
 import org.subethamail.smtp.helper.SimpleMessageListener;
@@ -114,7 +116,8 @@ class MailerTest {
         start(true);
         mailer("exchange%40example.com:p%3Ass").send("ann@example.com", "Grüße", "Ein Schlüssel.");
         assertThat(received).hasSize(1);
-        assertThat(received.get(0)).contains("to=ann@example.com", "From: accounts@example.com", "Subject: =?UTF-8?");
+        assertThat(received.get(0))
+                .contains("to=ann@example.com", "From: Exchange <accounts@example.com>", "Subject: =?UTF-8?");
     }
 
     @Test
@@ -142,19 +145,28 @@ class MailerTest {
         assertThatThrownBy(() -> mailer("exchange%40example.com:wrong").send("ann@example.com", "Hello", "x"))
                 .isInstanceOf(MessagingException.class);
         assertThatThrownBy(() -> mailer("exchange%40example.com:p%3Ass").send("nobody@example.com", "Hello", "x"))
-                .isInstanceOfSatisfying(MessagingException.class, ex -> assertThat(Mailer.describeFailure(ex))
-                        .contains("553 <nobody@example.com>"));
+                .isInstanceOfSatisfying(
+                        MessagingException.class,
+                        ex -> assertThat(MailFailure.of(ex).answer()).contains("553 <nobody@example.com>"));
         assertThat(received).isEmpty();
     }
 
-    @Test
-    void shouldTreatOnlyAnUnknownMailboxAsAnInvalidRecipient() throws AddressException {
-        assertThat(Mailer.isRecipientInvalid(refused(550, "5.1.1 no such user")))
-                .isTrue();
-        assertThat(Mailer.isRecipientInvalid(refused(554, "5.7.1 Relay access denied")))
-                .isFalse();
-        assertThat(Mailer.isRecipientInvalid(refused(553, "5.7.1 Sender address rejected")))
-                .isFalse();
+    @ParameterizedTest
+    @CsvSource({
+        "550, 5.1.1 no such user, UNKNOWN_RECIPIENT",
+        "556, 5.1.10 the domain takes no mail, UNKNOWN_RECIPIENT",
+        "450, 4.1.2 Domain not found, UNAVAILABLE_RECIPIENT",
+        "552, 5.2.2 mailbox full, UNAVAILABLE_RECIPIENT",
+        "550, 5.1.0 Sender address rejected, OUTAGE",
+        "501, 5.1.7 Bad sender address syntax, OUTAGE",
+        "553, 5.1.8 Domain of sender address does not exist, OUTAGE",
+        "554, 5.7.1 Relay access denied, OUTAGE",
+        "530, 5.7.0 Authentication required, OUTAGE",
+        "550, Sender verify failed, OUTAGE"
+    })
+    void shouldBlameTheRecipientOnlyForItsOwnCodes(final int code, final String text, final MailFailure.Kind kind)
+            throws AddressException {
+        assertThat(MailFailure.of(refused(code, text)).kind()).isEqualTo(kind);
     }
 
     private static MessagingException refused(final int code, final String text) throws AddressException {
@@ -164,11 +176,10 @@ class MailerTest {
     }
 
     @Test
-    void shouldEncodeInternationalDomainsAndRejectAccentedMailboxes() {
-        assertThat(Person.checkEmail(" ann@bücher.example ")).isEqualTo("ann@xn--bcher-kva.example");
-        assertThat(Person.keyOf("ANN@BÜCHER.example")).isEqualTo("ann@xn--bcher-kva.example");
-        // SMTP would truncate the first character, U+0142, to the byte 0x42, which is the letter B.
-        assertThatThrownBy(() -> Person.checkEmail("\u0142ukasz@example.com")).hasMessageContaining("accents");
+    void shouldTrustAnyCertificateOnlyOnThisMachine() {
+        assertThat(List.of("localhost", "127.0.0.1", "[::1]")).allMatch(Mailer::isLoopback);
+        assertThat(List.of("localhost.example.com", "127.0.0.1.example.com", "10.0.0.1", "mail"))
+                .noneMatch(Mailer::isLoopback);
     }
 
     @Test

@@ -45,6 +45,15 @@ record PayoutRules(List<NetworkSettings> networks, Map<Long, OpenWithdrawal> jou
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the ids of the open withdrawals of which the file cannot tell whether they were paid. */
+    List<Long> unknown() {
+        return journal.values().stream()
+                .map(OpenWithdrawal::withdrawal)
+                .filter(each -> !file.knows(each) && file.find(each).isEmpty())
+                .map(Payment.Withdrawal::id)
+                .toList();
+    }
+
     /**
      * Returns an open withdrawal's payment on any network; empty if it is known to have none.
      *

@@ -136,6 +136,11 @@ final class Vault {
         return payment.filter(Payment::exists);
     }
 
+    /** Returns the ids of the open withdrawals that are older than the file, and are neither paid nor released. */
+    synchronized List<Long> unknown() {
+        return rules.unknown();
+    }
+
     /** Signs a transfer between the exchange's own addresses. */
     synchronized Payment move(final PaymentRequest request) throws SigningRefusal, IOException {
         return file.add(signer(request).move(request));

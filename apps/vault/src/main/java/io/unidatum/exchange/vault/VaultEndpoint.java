@@ -165,6 +165,7 @@ final class VaultEndpoint implements HttpHandler {
             case "fill" -> List.of(vault.fill(request));
             case "sweep" -> List.of(vault.sweep(request));
             case "payments" -> vault.payments(request);
+            case "unknown" -> vault.unknown();
             case "release" -> vault.release(request.number).stream().toList();
             default -> throw new IllegalArgumentException("there is no such action");
         };

@@ -17,6 +17,11 @@ public final class OrderFlag {
     public static final int PENDING = OrderFlagsEncoder.pending(NONE, true);
 
     public static final int PERSISTENT = OrderFlagsEncoder.persistent(NONE, true);
+    public static final int SHRINKS = OrderFlagsEncoder.shrinks(NONE, true);
+
+    /** Either bit makes a stop shrink as its take profit fills. Only a stop may have them. */
+    public static final int SHRINKING = PERSISTENT | SHRINKS;
+
     public static final int KEEP_ON_DISCONNECT = OrderFlagsEncoder.keepOnDisconnect(NONE, true);
 
     /**
@@ -25,7 +30,7 @@ public final class OrderFlag {
      */
     public static final int INTERRUPTED = OrderFlagsEncoder.interrupted(NONE, true);
 
-    /** Marks a triggered stop-loss that waits for liquidity outside the order book. Commands may not set this flag. */
+    /** Marks a triggered stop that waits for liquidity outside the order book. Commands may not set this flag. */
     public static final int STANDBY = OrderFlagsEncoder.standby(NONE, true);
 
     /** Either bit marks an order outside the book whose trigger has already been reported. */

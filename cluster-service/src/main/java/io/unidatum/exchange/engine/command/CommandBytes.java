@@ -15,20 +15,7 @@ import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 public final class CommandBytes {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    private static final int NEW_ORDER_LENGTH = BLOCK + NewOrderDecoder.BLOCK_LENGTH;
-    private static final int CANCEL_LENGTH = BLOCK + CancelOrderDecoder.BLOCK_LENGTH;
-
     private CommandBytes() {}
-
-    /** Whether this is a NewOrder of the current schema's length. */
-    public static boolean isNewOrder(final byte[] bytes, final long at, final int length) {
-        return length == NEW_ORDER_LENGTH && (getLong(bytes, at) & Command.WITHOUT_VERSION) == Command.NEW_ORDER;
-    }
-
-    /** Whether this is a CancelOrder of the current schema's length. */
-    public static boolean isCancel(final byte[] bytes, final long at, final int length) {
-        return length == CANCEL_LENGTH && (getLong(bytes, at) & Command.WITHOUT_VERSION) == Command.CANCEL_ORDER;
-    }
 
     public static int templateId(final byte[] bytes, final long at) {
         return getInt(bytes, at) >>> Short.SIZE;
@@ -46,18 +33,6 @@ public final class CommandBytes {
         return getLong(bytes, at + BLOCK + CommandHeaderDecoder.accountEncodingOffset());
     }
 
-    public static long actor(final byte[] bytes, final long at) {
-        return getLong(bytes, at + BLOCK + CommandHeaderDecoder.actorEncodingOffset());
-    }
-
-    public static long connectionId(final byte[] bytes, final long at) {
-        return getLong(bytes, at + BLOCK + CommandHeaderDecoder.connectionIdEncodingOffset());
-    }
-
-    public static long validUntil(final byte[] bytes, final long at) {
-        return getLong(bytes, at + BLOCK + CommandHeaderDecoder.validUntilEncodingOffset());
-    }
-
     public static long instrumentId(final byte[] bytes, final long at) {
         return Integer.toUnsignedLong(getInt(bytes, at + BLOCK + NewOrderDecoder.instrumentIdEncodingOffset()));
     }
@@ -69,20 +44,6 @@ public final class CommandBytes {
 
     public static long price(final byte[] bytes, final long at) {
         return getLong(bytes, at + BLOCK + NewOrderDecoder.priceEncodingOffset());
-    }
-
-    public static long quantity(final byte[] bytes, final long at) {
-        return getLong(bytes, at + BLOCK + NewOrderDecoder.quantityEncodingOffset());
-    }
-
-    /** A NewOrder's flags. */
-    public static int flags(final byte[] bytes, final long at) {
-        return OrderFields.flags(bytes, at + BLOCK);
-    }
-
-    /** Whether a NewOrder has an optional field, such as a stop price. */
-    public static boolean hasTerms(final byte[] bytes, final long at) {
-        return OrderFields.hasTerms(bytes, at + BLOCK, NewOrderDecoder.SCHEMA_VERSION);
     }
 
     /** The index of a NewOrder's client order id. */

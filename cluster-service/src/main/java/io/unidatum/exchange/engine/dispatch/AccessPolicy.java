@@ -54,7 +54,7 @@ public final class AccessPolicy {
         return router.mayBeSentBy(command, role) ? RejectReason.NONE : RejectReason.NOT_AUTHORISED;
     }
 
-    /** Whether the command must be signed. Replaying it is harmless: its request id is kept until validUntil. */
+    /** Whether the command must be signed. A replay has no second effect: a request id is kept until validUntil. */
     private boolean needsProof(final Command command) {
         return senders != SenderCheck.NONE
                 && state.hasSignedCommands()
@@ -73,7 +73,7 @@ public final class AccessPolicy {
     }
 
     /** Whether a command's deadline has not passed, and is not too far ahead. */
-    static boolean isInTime(final ExchangeState state, final long validUntil) {
+    private static boolean isInTime(final ExchangeState state, final long validUntil) {
         final long deadline = deadline(state, validUntil);
         return deadline >= state.time() && deadline - state.time() <= EngineLimits.MAX_VALID_UNTIL_AHEAD_NS;
     }

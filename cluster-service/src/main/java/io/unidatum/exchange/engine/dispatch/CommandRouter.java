@@ -17,6 +17,7 @@ import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.handler.accounts.AdjustBalanceHandler;
+import io.unidatum.exchange.engine.handler.accounts.CancelWithdrawalHandler;
 import io.unidatum.exchange.engine.handler.accounts.CloseAccountHandler;
 import io.unidatum.exchange.engine.handler.accounts.CreateAccountHandler;
 import io.unidatum.exchange.engine.handler.accounts.DepositHandler;
@@ -83,6 +84,7 @@ import io.unidatum.exchange.sbe.order.AcknowledgeJournalDecoder;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.CloseAccountDecoder;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
@@ -224,7 +226,7 @@ public final class CommandRouter {
                 new SetSpendingLimitHandler(state, new SpendingEvents(state, framer, origin));
         add(new SetApiKeyDecoder(), 1, OPERATOR | ACCOUNTS, new SetApiKeyHandler(state, accounts, limits));
         add(new SetSpendingLimitDecoder(), 7, OPERATOR | ACCOUNTS, limits);
-        add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts));
+        add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts, cancellation));
         add(
                 new CloseAccountDecoder(),
                 EncodingVersions.LIFECYCLES,
@@ -240,6 +242,11 @@ public final class CommandRouter {
                 OPERATOR | ACCOUNTS,
                 new MoveFundsHandler(state, framer, accounts));
         add(new RequestWithdrawalDecoder(), 3, GATEWAY, new RequestWithdrawalHandler(state, withdrawals));
+        add(
+                new CancelWithdrawalDecoder(),
+                EncodingVersions.SAFEGUARDS,
+                GATEWAY | OPERATOR,
+                new CancelWithdrawalHandler(state, withdrawals));
         add(new EndWithdrawalDecoder(), 3, OPERATOR | ADAPTER, new EndWithdrawalHandler(state, withdrawals));
         add(new SetWithdrawalRulesDecoder(), 3, OPERATOR, new SetWithdrawalRulesHandler(state, withdrawals));
 
@@ -270,7 +277,7 @@ public final class CommandRouter {
                 new SetEncodingVersionDecoder(),
                 1,
                 OPERATOR,
-                new SetEncodingVersionHandler(state, framer, admin, execution));
+                new SetEncodingVersionHandler(state, framer, admin, execution, cancellation));
         add(new SetCapacityDecoder(), 10, OPERATOR, new SetCapacityHandler(state, admin));
         add(new RaiseIdsDecoder(), 4, OPERATOR, new RaiseIdsHandler(state, stateHash));
 

@@ -6,26 +6,31 @@ import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.VersionGates;
 import io.unidatum.exchange.engine.state.Withdrawal;
 import io.unidatum.exchange.engine.state.WithdrawalRules;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
 
 /** Writes events for withdrawals and withdrawal rules. */
 public final class WithdrawalEvents {
+    private final VersionGates gates;
     private final AccountRegistry accounts;
     private final JournalFramer framer;
     private final OriginWriter origin;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WithdrawalRulesChangedEncoder rulesChanged = new WithdrawalRulesChangedEncoder();
     private final WithdrawalRequestedEncoder requested = new WithdrawalRequestedEncoder();
+    private final WithdrawalCancelRequestedEncoder cancelRequested = new WithdrawalCancelRequestedEncoder();
     private final WithdrawalEndedEncoder ended = new WithdrawalEndedEncoder();
 
     public WithdrawalEvents(final ExchangeState state, final JournalFramer framer, final OriginWriter origin) {
+        this.gates = state;
         this.accounts = state.accounts;
         this.framer = framer;
         this.origin = origin;
@@ -47,11 +52,9 @@ public final class WithdrawalEvents {
                 rulesChanged.buffer(), rulesChanged.offset() + WithdrawalRulesChangedEncoder.reasonEncodingOffset());
     }
 
-    public void requested(final Withdrawal withdrawal) {
+    public void requested(final Withdrawal withdrawal, final long maxFee) {
         final int account = withdrawal.account();
-        final int at = withdrawal.beneficiary().isEmpty()
-                ? framer.next(WithdrawalRequestedEncoder.beneficiaryEncodingOffset(), JournalFramer.VERSION_2)
-                : framer.next(WithdrawalRequestedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_8);
+        final int at = reserveRequested(withdrawal);
         requested
                 .wrapAndApplyHeader(framer.buffer(), at, header)
                 .account(accounts.id(account))
@@ -62,11 +65,31 @@ public final class WithdrawalEvents {
                 .fee(withdrawal.fee())
                 .available(accounts.available(account, withdrawal.asset()))
                 .held(accounts.held(account, withdrawal.asset()))
-                .beneficiary(withdrawal.beneficiary());
+                .beneficiary(withdrawal.beneficiary())
+                .maxFee(maxFee);
         origin.write(requested.origin());
         withdrawal
                 .address()
                 .write(requested.buffer(), requested.offset() + WithdrawalRequestedEncoder.addressEncodingOffset());
+    }
+
+    private int reserveRequested(final Withdrawal withdrawal) {
+        if (gates.reportsMaxFeeOfWithdrawals()) {
+            return framer.next(WithdrawalRequestedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_9);
+        }
+        return withdrawal.beneficiary().isEmpty()
+                ? framer.next(WithdrawalRequestedEncoder.beneficiaryEncodingOffset(), JournalFramer.VERSION_2)
+                : framer.next(WithdrawalRequestedEncoder.maxFeeEncodingOffset(), JournalFramer.VERSION_8);
+    }
+
+    public void cancelRequested(final Withdrawal withdrawal) {
+        final int at = framer.next(WithdrawalCancelRequestedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_9);
+        cancelRequested
+                .wrapAndApplyHeader(framer.buffer(), at, header)
+                .account(accounts.id(withdrawal.account()))
+                .accountSequence(accounts.nextSequence(withdrawal.account()))
+                .withdrawalId(withdrawal.id());
+        origin.write(cancelRequested.origin());
     }
 
     /**

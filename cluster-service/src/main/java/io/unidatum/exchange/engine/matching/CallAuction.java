@@ -45,7 +45,11 @@ public final class CallAuction {
             }
         } while (instrument.book.isCrossed());
         entrants.leave(instrument);
-        return state.nextTradeId() != tradesBefore;
+        final boolean hasTraded = state.nextTradeId() != tradesBefore;
+        if (hasTraded) {
+            instrument.referencePrice(instrument.lastPrice());
+        }
+        return hasTraded;
     }
 
     /** Clears the book of the entrants of an auction that was interrupted and does not need to be resumed. */

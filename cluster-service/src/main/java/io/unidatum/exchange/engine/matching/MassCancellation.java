@@ -42,6 +42,14 @@ public final class MassCancellation {
         this.cursors = new MassCancelCursors(state);
     }
 
+    /** Cancels all open orders of an account that has been blocked, and those of its sub-accounts. */
+    public void cancelBlocked(final int account) {
+        cancel(account, CancelReason.KILL_SWITCH);
+        for (final int subAccount : state.details.subAccounts(account)) {
+            cancel(subAccount, CancelReason.KILL_SWITCH);
+        }
+    }
+
     /** Cancels all open orders of an account. */
     public void cancel(final int account, final CancelReason reason) {
         cancel(account, null, OrderSides.BOTH, Long.MAX_VALUE, reason);

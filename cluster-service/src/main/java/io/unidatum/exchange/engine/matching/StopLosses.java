@@ -9,15 +9,16 @@ import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderFunds;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.ListType;
 
 /**
- * Keeps a stop-loss open for as long as it has something to protect. A stop-loss is a stop among the exits of a list,
- * or a persistent stop. Before encoding version 9, no order counts as one.
+ * Keeps a stop open for as long as it has something to protect: through a lack of liquidity, a self-trade, and the
+ * fills or the end of its take profit.
  *
- * <p>A triggered stop-loss that cannot trade goes on standby instead of resting at its protection price. In the book
+ * <p>A triggered stop that cannot trade goes on standby instead of resting at its protection price. In the book
  * it would trade at that worst price, and would make the post-only quotes of a returning maker fail.
  */
 public final class StopLosses {
@@ -39,17 +40,26 @@ public final class StopLosses {
         this.exits = exits;
     }
 
-    public boolean isStopLoss(final int order) {
-        return orders.has(order, OrderFlag.PERSISTENT)
+    /** Whether an order is a stop that stays open after its trigger. Before encoding version 14, only some do. */
+    public boolean isLasting(final int order) {
+        return state.keepsEveryStop() ? OrderTypes.stopsLoss(orders.type(order)) : outlivesTakeProfit(order);
+    }
+
+    /**
+     * Whether a stop stays when the exchange ends its take profit. The stop of a plain pair does not, as the rules of
+     * Binance and FIX demand. Before encoding version 9, no stop does.
+     */
+    private boolean outlivesTakeProfit(final int order) {
+        return orders.has(order, OrderFlag.SHRINKING)
                 || OrderTypes.stopsLoss(orders.type(order)) && lists.isExit(order) && state.hasLastingStops();
     }
 
     /**
-     * Whether an OCO leg stays linked when the other leg is triggered. In an OTO list, a leg that is not persistent
-     * does not, which matches Binance's behaviour.
+     * Whether an OCO leg stays linked when the other leg is triggered. In an OTO list, a leg that does not shrink
+     * is cancelled, which matches Binance's behaviour.
      */
     boolean outlivesTrigger(final int leg) {
-        return orders.has(leg, OrderFlag.PERSISTENT) || isStopLoss(leg) && lists.type(leg) == ListType.BRACKET;
+        return orders.has(leg, OrderFlag.SHRINKING) || outlivesTakeProfit(leg) && lists.type(leg) == ListType.BRACKET;
     }
 
     /** Whether a leg stays open when the other is cancelled for this reason. */
@@ -57,19 +67,30 @@ public final class StopLosses {
         return switch (reason) {
             case OTO -> false;
             case USER, MASS_CANCEL, OPERATOR, KILL_SWITCH, DEAD_MAN -> orders.has(leg, OrderFlag.PERSISTENT);
-            case DISCONNECT -> isStopLoss(leg) && orders.has(leg, OrderFlag.KEEP_ON_DISCONNECT);
-            default -> isStopLoss(leg);
+            case DISCONNECT -> outlivesTakeProfit(leg) && orders.has(leg, OrderFlag.KEEP_ON_DISCONNECT);
+            default -> outlivesTakeProfit(leg);
         };
     }
 
     /** Whether a resting order goes on standby when the self-trade prevention of an incoming one removes it. */
     boolean outlivesSelfTrade(final int maker, final int taker) {
-        return orders.has(maker, OrderFlag.PERSISTENT) || isStopLoss(maker) && isStopLoss(taker);
+        return orders.has(maker, OrderFlag.PERSISTENT) || isLasting(maker) && isLasting(taker);
     }
 
     /** Whether the unmatched remainder of a triggered order goes on standby. */
     boolean needsStandby(final int order) {
-        return orders.has(order, OrderFlag.STANDBY) || orders.isMarket(order) && isStopLoss(order);
+        if (!orders.isMarket(order)) {
+            return orders.has(order, OrderFlag.STANDBY);
+        }
+        return isLasting(order) && !OrderTermRules.isImmediate(orders.timeInForce(order)) && !hasActiveExits(order);
+    }
+
+    /** The remainder of such an entry must not wait, because it could later meet its own take profit. */
+    private boolean hasActiveExits(final int order) {
+        return lists.contains(order)
+                && lists.type(order) == ListType.BRACKET
+                && !lists.isExit(order)
+                && orders.filledLots(order) != 0;
     }
 
     /**
@@ -89,13 +110,13 @@ public final class StopLosses {
     }
 
     /**
-     * Shrinks an order's persistent stop by a fill that has been settled but not yet reported.
+     * Shrinks an order's stop by a fill that has been settled but not yet reported.
      *
      * @return the stop; NO_ORDER if there is none, or if nothing is left for it to protect.
      */
     int shrinkStopOf(final int order, final long lots) {
         final int stop = terms.linked(order);
-        if (stop == NO_ORDER || !orders.has(stop, OrderFlag.PERSISTENT) || orders.leaves(stop) <= lots) {
+        if (stop == NO_ORDER || !orders.has(stop, OrderFlag.SHRINKING) || orders.leaves(stop) <= lots) {
             return NO_ORDER;
         }
         orders.instrument(stop).triggers.resize(stop, orders.leaves(stop) - lots);
@@ -113,7 +134,7 @@ public final class StopLosses {
         events.amended(stop, orders.price(stop), oldLeaves, oldLeaves, true);
     }
 
-    /** Reports that a stop-loss has left the order book, and puts it on standby. */
+    /** Reports that a stop has left the order book, and puts it on standby. */
     void withdraw(final int stop) {
         events.amended(stop, orders.price(stop), orders.leaves(stop), orders.leaves(stop), false);
         standBy(stop);

@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.ListTerms;
 import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.protocol.TrailingRules;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -91,7 +92,10 @@ final class TermsFit {
 
     /** Returns a trailing stop's peak after the change, in present ticks. */
     long fittedPeak(final int order) {
-        return roundsDerivedPrices ? roundDown(terms.trailingPeak(order)) : terms.trailingPeak(order);
+        final long ticks = terms.trailingPeak(order);
+        return roundsDerivedPrices && ticks != 0
+                ? TrailingRules.peakAfterTickChange(ticks, instrument.tickSize(), newTickSize)
+                : ticks;
     }
 
     /** A price that would become zero is returned unchanged, and so does not fit. */

@@ -198,7 +198,10 @@ public final class TriggerCascade {
         final PriceLevel best =
                 orders.instrument(order).book.best(orders.side(order).opposite());
         final long oldTicks = orders.price(order);
-        final long ticks = best == null ? oldTicks : protectionFrom(order, best.price());
+        final long ticks = best == null
+                ? oldTicks
+                : ProtectionPrice.bound(
+                        state, orders.instrument(order), orders.side(order), protectionFrom(order, best.price()));
         if (ticks != oldTicks) {
             orders.reopen(order, ticks, orders.leaves(order));
             funds.rehold(order);

@@ -24,7 +24,8 @@ public final class NewOrderRules {
         return OrderFlag.POST_ONLY
                 | OrderFlag.REDUCE_ONLY
                 | (state.hasRejectIfTriggered() ? OrderFlag.REJECT_IF_TRIGGERED : 0)
-                | (state.hasPersistenceFlags() ? OrderFlag.PERSISTENT | OrderFlag.KEEP_ON_DISCONNECT : 0);
+                | (state.hasPersistenceFlags() ? OrderFlag.PERSISTENT | OrderFlag.KEEP_ON_DISCONNECT : 0)
+                | (state.keepsEveryStop() ? OrderFlag.SHRINKS : 0);
     }
 
     /** Whether every enum field and flag has a known value. */
@@ -51,8 +52,13 @@ public final class NewOrderRules {
     }
 
     /** Whether type, time in force and flags are compatible. */
-    public static boolean isSupported(final NewOrderDecoder order) {
-        if (order.flags().persistent() && !OrderTypes.stopsLoss(order.orderType())) {
+    public static boolean isSupported(final NewOrderDecoder order, final ExchangeState state) {
+        final boolean isStop = OrderTypes.stopsLoss(order.orderType());
+        if ((order.flags().getRaw() & OrderFlag.SHRINKING) != 0 && !isStop) {
+            return false;
+        }
+        final boolean isMarketStop = isStop && !OrderTypes.hasLimitPrice(order.orderType());
+        if (isMarketStop && OrderTermRules.isImmediate(order.timeInForce()) && !state.keepsEveryStop()) {
             return false;
         }
         return OrderTermRules.isSupported(

@@ -58,21 +58,21 @@ public final class OrderListRules {
     }
 
     /**
-     * Whether the shared hold of a pair still covers a persistent buy stop after its take-profit order has partly
+     * Whether the shared hold of a pair still covers a shrinking buy stop after its take-profit order has partly
      * filled. This requires the take-profit price to be below the stop's price. All other stops pass.
      */
     public boolean staysFunded(final int stop, final long ticks, final long takeProfitTicks) {
-        return !orders.has(stop, OrderFlag.PERSISTENT) || !orders.isBuy(stop) || ticks > takeProfitTicks;
+        return !orders.has(stop, OrderFlag.SHRINKING) || !orders.isBuy(stop) || ticks > takeProfitTicks;
     }
 
     /**
      * Whether the prices of a linked order can be amended. This is allowed for exits, and for both legs of a pair that
-     * has a persistent stop.
+     * has a shrinking stop.
      */
     public boolean mayMove(final int order) {
         return lists.isExit(order)
-                || orders.has(order, OrderFlag.PERSISTENT)
-                || terms.linked(order) != NO_ORDER && orders.has(terms.linked(order), OrderFlag.PERSISTENT);
+                || orders.has(order, OrderFlag.SHRINKING)
+                || terms.linked(order) != NO_ORDER && orders.has(terms.linked(order), OrderFlag.SHRINKING);
     }
 
     /** Checks the new prices of a tied order, in ticks, against its entry and its other leg. */

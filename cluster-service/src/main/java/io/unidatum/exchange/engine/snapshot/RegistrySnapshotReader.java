@@ -120,9 +120,12 @@ final class RegistrySnapshotReader {
                     "an instrument's message is cut short");
             readRules(restored);
         }
-        if (blockLength >= InstrumentStateDecoder.BLOCK_LENGTH) {
+        if (blockLength >= InstrumentStateDecoder.referencePriceEncodingOffset()) {
             restored.minNotional(instrument.minNotional());
             readLifecycle(restored.lifecycle);
+        }
+        if (blockLength >= InstrumentStateDecoder.BLOCK_LENGTH) {
+            restored.referencePrice(instrument.referencePrice());
         }
         restored.restoreHistory(instrument.instrumentSequence(), instrument.lastPrice());
     }

@@ -76,7 +76,8 @@ final class RegistrySnapshotWriter {
                 .haltDurationNs(value.haltDurationNs())
                 .auctionDurationNs(value.auctionDurationNs())
                 .collar(value.collar())
-                .minNotional(value.minNotional());
+                .minNotional(value.minNotional())
+                .referencePrice(value.referencePrice());
         lifecycle(value.lifecycle);
         output.buffer()
                 .putBytes(
@@ -84,11 +85,7 @@ final class RegistrySnapshotWriter {
                         value.symbol,
                         0,
                         value.symbol.capacity());
-        output.emit(
-                InstrumentStateEncoder.statusUntilEncodingOffset(),
-                output.version() >= SnapshotWriter.WITH_DEADLINES
-                        ? InstrumentStateEncoder.BLOCK_LENGTH
-                        : InstrumentStateEncoder.ownStatusEncodingOffset());
+        output.emit(InstrumentStateEncoder.statusUntilEncodingOffset(), instrumentLength());
     }
 
     void principal(final Principals.Grant value) {
@@ -121,6 +118,15 @@ final class RegistrySnapshotWriter {
                 output.version() >= SnapshotWriter.WITH_KEY_TERMS
                         ? ApiKeyStateEncoder.BLOCK_LENGTH
                         : ApiKeyStateEncoder.expireTimeEncodingOffset());
+    }
+
+    private int instrumentLength() {
+        if (output.version() >= SnapshotWriter.WITH_REFERENCE_PRICES) {
+            return InstrumentStateEncoder.BLOCK_LENGTH;
+        }
+        return output.version() >= SnapshotWriter.WITH_DEADLINES
+                ? InstrumentStateEncoder.referencePriceEncodingOffset()
+                : InstrumentStateEncoder.ownStatusEncodingOffset();
     }
 
     private void lifecycle(final Lifecycle value) {

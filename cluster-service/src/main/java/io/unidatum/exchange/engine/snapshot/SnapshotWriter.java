@@ -30,6 +30,7 @@ public final class SnapshotWriter {
     static final int WITH_CAPACITY = 8;
     static final int WITH_SENDERS = 9;
     static final int WITH_DEADLINES = 10;
+    static final int WITH_REFERENCE_PRICES = 11;
 
     private static final int WITH_LISTS_AND_LIMITS = 5;
 
@@ -109,9 +110,12 @@ public final class SnapshotWriter {
 
     /**
      * Returns the snapshot version, which follows the encoding version so that replaying an old log yields the same
-     * state hashes. Snapshot versions 1 to 10 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10, 11 and 12.
+     * state hashes. Snapshot versions 1 to 11 start at encoding versions 1, 2, 3, 5, 7, 8, 9, 10, 11, 12 and 14.
      */
     public int version() {
+        if (state.hasReferencePrices()) {
+            return WITH_REFERENCE_PRICES;
+        }
         if (state.hasDeadlines()) {
             return WITH_DEADLINES;
         }

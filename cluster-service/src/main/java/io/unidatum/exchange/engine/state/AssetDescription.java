@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  *
  * @param displayName may be empty.
  * @param scale the number of coins in one listed unit.
- * @param decimals the number of decimals that its deposits and withdrawals may have.
+ * @param decimals the number of decimals that its deposits, withdrawals and transfers may have.
  */
 public record AssetDescription(String displayName, long scale, int decimals) {
     public static final AssetDescription DEFAULT = new AssetDescription("", 1, ProtocolLimits.MAX_ASSET_DECIMALS);

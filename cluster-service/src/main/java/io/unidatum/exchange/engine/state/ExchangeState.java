@@ -5,7 +5,6 @@ import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.KeyedHash;
 import io.unidatum.exchange.engine.journal.JournalRetention;
-import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -114,16 +113,6 @@ public final class ExchangeState extends VersionGates {
             feeAccount = accounts.get(ReservedAccounts.FEES);
         }
         return barrier.preserveAccount(feeAccount);
-    }
-
-    /** Whether no rule or condition of the whole exchange needs more checks than the short cut for orders makes. */
-    public boolean isPlain() {
-        return hasOnlyRulesOfShortCut()
-                && !barrier.isActive()
-                && !overdue.mayExist()
-                && !retention.isOrderEntrySuspended()
-                && !spendingLimits.isAnyTouched()
-                && capacity.hasAmpleRoomFor(CommandRules.MAX_GROUP_COMMANDS);
     }
 
     /** The most resting orders that an order may look at before it trades. */

@@ -44,6 +44,9 @@ public final class Instrument implements Timed {
     public final IndexedBook book;
     private long sequence;
     private long lastPrice;
+    private long referencePrice;
+    private boolean isReferenceTracked;
+    private final ReferencePrices references;
     private long maxOrderQuantity;
     private int protectionBand;
     private int collar;
@@ -52,7 +55,6 @@ public final class Instrument implements Timed {
     private InstrumentStatus status = InstrumentStatus.OPEN;
     private InstrumentStatus publishedStatus = InstrumentStatus.OPEN;
     private boolean isRestricted;
-    private boolean isPlain = true;
 
     /** The collar's reference price, and the number of the command for which it was captured. */
     private long collarReference;
@@ -79,8 +81,10 @@ public final class Instrument implements Timed {
             final int slot,
             final OrderRecords orders,
             final IndexedListener listener,
-            final BookPools pools) {
+            final BookPools pools,
+            final ReferencePrices references) {
         this.slot = slot;
+        this.references = references;
         id = terms.id();
         base = terms.base();
         quote = terms.quote();
@@ -150,6 +154,19 @@ public final class Instrument implements Timed {
         return lastPrice;
     }
 
+    /** The price around which market orders may trade, see {@link ReferencePrices}; 0 before the first trade. */
+    public long referencePrice() {
+        return referencePrice;
+    }
+
+    public void referencePrice(final long price) {
+        referencePrice = price;
+    }
+
+    void isReferenceTracked(final boolean value) {
+        isReferenceTracked = value;
+    }
+
     public long maxOrderQuantity() {
         return maxOrderQuantity;
     }
@@ -190,19 +207,6 @@ public final class Instrument implements Timed {
     /** Whether the instrument is not OPEN, has a price collar or is closed. If not, orders skip those checks. */
     public boolean isRestricted() {
         return isRestricted;
-    }
-
-    /**
-     * Whether the instrument is OPEN and has no purge, so that it accepts any valid order. It may have a price collar,
-     * which applies only when an accepted order is executed.
-     */
-    public boolean isPlain() {
-        return isPlain;
-    }
-
-    /** Whether an order that only rests sets nothing in motion: no stop-loss waits for it, and no trade is pending. */
-    public boolean isQuiet() {
-        return !triggers.hasStandby() && highestTraded == 0;
     }
 
     /** Lowest and highest price of the current execution, in ticks; the highest is 0 if it has not traded. */
@@ -331,6 +335,9 @@ public final class Instrument implements Timed {
     /** Records a trade price, given in ticks. */
     public void traded(final long ticks) {
         lastPrice = price(ticks);
+        if (referencePrice == 0) {
+            referencePrice = lastPrice;
+        }
         lowestTraded = Math.min(lowestTraded, ticks);
         highestTraded = Math.max(highestTraded, ticks);
     }
@@ -380,7 +387,11 @@ public final class Instrument implements Timed {
         return (int) Sides.choose(sideOrdinal, quoteSlot, baseSlot);
     }
 
+    /** Numbers an event. Every change of the book, the last price or the status has one. */
     public long nextSequence() {
+        if (!isReferenceTracked) {
+            references.track(this);
+        }
         return ++sequence;
     }
 
@@ -432,6 +443,5 @@ public final class Instrument implements Timed {
 
     private void updateRestriction() {
         isRestricted = status != InstrumentStatus.OPEN || collar != 0 || isClosedByPurge;
-        isPlain = status == InstrumentStatus.OPEN && purge == null;
     }
 }

@@ -17,6 +17,8 @@ public final class InstrumentRegistry {
     /** Ids below this, which operators normally choose, index directly into an array. */
     private static final int DIRECT_IDS = 1 << 12;
 
+    public final ReferencePrices references = new ReferencePrices();
+
     private final Instrument[] direct = new Instrument[DIRECT_IDS];
     final BookPools bookPools = new BookPools();
     private final Long2ObjectHashMap<Instrument> byId = new Long2ObjectHashMap<>();
@@ -67,7 +69,8 @@ public final class InstrumentRegistry {
     }
 
     public Instrument create(final InstrumentTerms terms, final OrderRecords orders, final IndexedListener listener) {
-        final Instrument instrument = new Instrument(terms, byId.size(), orders, listener, bookPools);
+        final Instrument instrument = new Instrument(terms, byId.size(), orders, listener, bookPools, references);
+        references.track(instrument);
         if (instrument.slot == bySlot.length) {
             bySlot = Arrays.copyOf(bySlot, 2 * bySlot.length);
         }

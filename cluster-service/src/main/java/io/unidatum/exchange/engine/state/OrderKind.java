@@ -19,7 +19,6 @@ public record OrderKind(int typeCode, int timeInForceCode, boolean mayRest) {
     }
 
     public static final OrderKind LIMIT_GTC = of(OrderType.LIMIT, TimeInForce.GTC);
-    public static final OrderKind LIMIT_IOC = of(OrderType.LIMIT, TimeInForce.IOC);
 
     /** Does not allocate. */
     public static OrderKind of(final OrderType type, final TimeInForce timeInForce) {

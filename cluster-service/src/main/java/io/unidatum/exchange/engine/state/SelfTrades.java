@@ -2,6 +2,8 @@ package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.OrderFlag;
+import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import java.util.Arrays;
 
@@ -63,8 +65,10 @@ public final class SelfTrades {
         return value == SelfTradePrevention.NULL_VAL ? Prevention.CANCEL_OLDEST : prevention(value);
     }
 
-    /** Returns the mode of a new order, given its command's {@linkplain #isKnown known} code and its flags. */
-    public static Prevention ofCommand(final short code, final int flags) {
-        return (flags & OrderFlag.PERSISTENT) != 0 ? ofStopLoss(chosen(code)) : prevention(chosen(code));
+    /** Returns the mode of a new order, given its command's {@linkplain #isKnown known} code. */
+    public static Prevention ofCommand(
+            final short code, final OrderType type, final int flags, final ExchangeState state) {
+        final boolean lasts = state.keepsEveryStop() ? OrderTypes.stopsLoss(type) : (flags & OrderFlag.PERSISTENT) != 0;
+        return lasts ? ofStopLoss(chosen(code)) : prevention(chosen(code));
     }
 }

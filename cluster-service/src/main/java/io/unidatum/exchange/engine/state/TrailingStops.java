@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine.state;
 import static io.unidatum.exchange.engine.state.SpecialTermRecords.NO_INDEX;
 
 import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.protocol.TrailingRules;
 import java.util.Arrays;
 import org.agrona.collections.Long2LongCounterMap;
 
@@ -98,29 +99,24 @@ public final class TrailingStops {
         }
     }
 
-    /** Returns the last price in ticks. One between two ticks is rounded so that it does not trigger the order. */
+    /** Returns the peak of a new order, in ticks. */
     public static long firstPeak(final Instrument instrument, final boolean isBuy) {
-        return isBuy ? instrument.ticks(instrument.lastPrice() - 1) + 1 : instrument.ticks(instrument.lastPrice());
+        return TrailingRules.firstPeak(isBuy, instrument.lastPrice(), instrument.tickSize());
     }
 
     /**
-     * Computes the trigger at the order's trailing distance from a peak, rounded towards the peak.
+     * Computes an order's trigger for a peak.
      *
-     * @return the trigger in ticks; below 1 if a sell's is not positive; {@link Money#OVERFLOW} if a buy's exceeds 63
-     *     bits.
+     * @return the trigger in ticks; 0 if a sell's is not positive; {@link Money#OVERFLOW} if a buy's exceeds 63 bits.
      */
     public static long trigger(final OrderRecords orders, final int order, final long peakTicks) {
-        final SpecialTermRecords terms = orders.terms;
-        final long tick = orders.instrument(order).tickSize();
-        final long peak = peakTicks * tick;
-        final long distance = terms.trailingRate(order) == 0
-                ? terms.trailingOffset(order)
-                : Money.share(peak, terms.trailingRate(order));
-        if (orders.isBuy(order)) {
-            final long trigger = Money.add(peak, distance);
-            return trigger == Money.OVERFLOW ? Money.OVERFLOW : trigger / tick;
-        }
-        return distance >= peak ? 0 : peakTicks - distance / tick;
+        final long ticks = TrailingRules.trigger(
+                orders.isBuy(order),
+                peakTicks,
+                orders.instrument(order).tickSize(),
+                orders.terms.trailingOffset(order),
+                orders.terms.trailingRate(order));
+        return ticks == TrailingRules.OVERFLOW ? Money.OVERFLOW : ticks;
     }
 
     private boolean isBetter(final long ticks, final long than) {

@@ -15,14 +15,6 @@ public abstract class VersionGates {
 
     VersionGates() {}
 
-    /**
-     * Whether the short cut for orders knows every rule of this version. Add a new version only after its rules about
-     * new orders and cancels have been compared with {@code PlainOrders}.
-     */
-    final boolean hasOnlyRulesOfShortCut() {
-        return encodingVersion >= EncodingVersions.GROUPS && encodingVersion <= EncodingVersions.CUTOFFS;
-    }
-
     /** Whether orders may be more than plain limit and market orders, and stop prices can be amended. */
     public final boolean hasAdvancedOrders() {
         return encodingVersion >= 2;
@@ -380,5 +372,43 @@ public abstract class VersionGates {
     /** Whether an amendment may name a quantity above the instrument's largest order, if it enlarges nothing. */
     public final boolean allowsReducingOversizedOrders() {
         return encodingVersion >= EncodingVersions.LIFECYCLES;
+    }
+
+    /** Whether every block cancels the account's orders, so that a blocked account has none. */
+    public final boolean cancelsOrdersOfBlockedAccounts() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether a market order also stays within one protection band of its instrument's reference price. */
+    public final boolean hasReferencePrices() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether a transfer of a part of the available balance may have only as many decimals as its asset. */
+    public final boolean checksDecimalsOfTransfers() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether the cancellation of a trailing stop reports its last trigger. */
+    public final boolean reportsTriggerOfCancelledTrailingStops() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether the event of a new withdrawal has the request's maximum fee. */
+    public final boolean reportsMaxFeeOfWithdrawals() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /**
+     * Whether every stop waits for liquidity unless it is IOC or FOK, and by default cancels its firm's orders in its
+     * way. Earlier, only persistent stops and exits did. The flag {@code shrinks} exists too.
+     */
+    public final boolean keepsEveryStop() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether the request id of a refused withdrawal or transfer may be used again. */
+    public final boolean forgetsRefusedPayments() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
 }

@@ -37,6 +37,10 @@ public final class MemberCopy {
     private final String localHost;
     private SnapshotList.Snapshot sourceSnapshot;
     private SnapshotList.Snapshot snapshot;
+
+    /** The member from which the snapshot was copied; null if none was. Another member may lack that snapshot. */
+    private MemberState snapshotOwner;
+
     private JournalCheck.End journal;
     private long journalStart;
     private long journalId = RecordingCopy.NEW;
@@ -144,7 +148,7 @@ public final class MemberCopy {
                     log.appendTerm(logId, entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp);
                 }
             }
-            enterSnapshot(log, source);
+            enterSnapshot(log, snapshotOwner == null ? source : snapshotOwner);
             log.force(FORCE_ALL);
         }
         try (NodeStateFile state = new NodeStateFile(clusterDir.toFile(), true, FORCE_ALL)) {
@@ -242,6 +246,7 @@ public final class MemberCopy {
 
     /** Copies the newest snapshot and returns its point in the journal. */
     private SnapshotHeaderReader.Point copySnapshot(final MemberState source) {
+        snapshotOwner = source;
         final AeronArchive remote = recordings.connect(control(source), localHost);
         try {
             final List<RecordingExtent> extents = RecordingCopy.list(remote);

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.gateway.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The error response to a request that failed or whose outcome is unknown. Immutable.
@@ -9,13 +11,30 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param message a human-readable explanation with a remedy.
  * @param retryAfterSeconds value of the Retry-After header, 0 for none.
  * @param clientOrderId the id to look up if the outcome is in doubt; otherwise null.
+ * @param details further fields of the error, for a request that has had a part of its effect.
  */
-public record ApiError(int status, String code, String message, int retryAfterSeconds, String clientOrderId) {
+public record ApiError(
+        int status,
+        String code,
+        String message,
+        int retryAfterSeconds,
+        String clientOrderId,
+        Map<String, Long> details) {
     /** An unexpected failure in the gateway. */
     public static final ApiError INTERNAL =
             new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator");
 
     private static final String DOCUMENTATION = "/docs/errors#";
+
+    /** An error without details. */
+    public ApiError(
+            final int status,
+            final String code,
+            final String message,
+            final int retryAfterSeconds,
+            final String clientOrderId) {
+        this(status, code, message, retryAfterSeconds, clientOrderId, Map.of());
+    }
 
     /** An error without Retry-After. */
     public ApiError(final int status, final String code, final String message) {
@@ -110,10 +129,16 @@ public record ApiError(int status, String code, String message, int retryAfterSe
         error.put("code", code);
         error.put("message", message);
         error.put("request_id", requestId);
+        putDetails(error);
+        error.put("documentation", DOCUMENTATION + code);
+        return root;
+    }
+
+    /** Adds the fields that only some errors have. */
+    public void putDetails(final ObjectNode error) {
         if (clientOrderId != null) {
             error.put("client_order_id", clientOrderId);
         }
-        error.put("documentation", DOCUMENTATION + code);
-        return root;
+        new TreeMap<>(details).forEach(error::put);
     }
 }

@@ -76,7 +76,11 @@ public final class RejectTable {
                                 + "make the order smaller, or cancel some");
             case INVALID_CLIENT_ORDER_ID ->
                 of(400, reason, "client_order_id must be 1 to 36 printable ASCII characters");
-            case NO_LIQUIDITY -> of(422, reason, "the other side of the order book is empty: use a limit order");
+            case NO_LIQUIDITY ->
+                of(
+                        422,
+                        reason,
+                        "the other side of the order book is empty or too far from recent prices: use a limit order");
             case QUANTITY_BELOW_FILLED ->
                 of(422, reason, "the new quantity must be above what has been filled: cancel the order instead");
             case NOTHING_TO_AMEND -> of(400, reason, "the order already has this price, quantity and stop price");
@@ -129,7 +133,7 @@ public final class RejectTable {
                         400,
                         reason,
                         "a sell's price must be above its stop_price, a buy's below: swap or change them. "
-                                + "A persistent stop to buy also needs a higher limit than its take profit");
+                                + "A stop to buy that shrinks also needs a higher limit than its take profit");
             case WOULD_TRIGGER -> of(422, reason, "the last price has already reached the stop price: choose another");
             case INVALID_EXIT ->
                 of(

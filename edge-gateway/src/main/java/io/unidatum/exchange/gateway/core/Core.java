@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.orders.AccountCommands;
+import io.unidatum.exchange.gateway.core.orders.EarlierPayments;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
@@ -27,6 +28,7 @@ public record Core(
         Markets markets,
         OrderEntry entry,
         AccountCommands commands,
+        EarlierPayments earlierPayments,
         OrderRateLimit rateLimit) {
     /** Queries an account; see {@link AccountFacts#query}. */
     public <T> CompletableFuture<T> account(

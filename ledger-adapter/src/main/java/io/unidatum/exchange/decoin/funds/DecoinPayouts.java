@@ -3,45 +3,49 @@ package io.unidatum.exchange.decoin.funds;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.custody.OpenItems;
 import io.unidatum.exchange.custody.WaitReason;
+import io.unidatum.exchange.custody.WithdrawalClaims;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.decoin.TransferService.Payout;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
+import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
-import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.address.Destination;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pays accepted DEC withdrawals that have no open or confirmed transfer. Withdrawals to unusable addresses are failed,
- * and those that cannot be paid yet are retried.
+ * Pays the payable DEC withdrawals that have no open or confirmed transfer. Withdrawals that are stopped or go to
+ * unusable addresses are failed, and those that cannot be paid yet are retried.
  */
 final class DecoinPayouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(DecoinPayouts.class);
     private static final int PAGE = 64;
     private static final long LOOKUP_POLL_MS = 5;
     static final String UNPAID = """
-            SELECT w.withdrawal_id, w.account_id, w.address, w.amount, w.fee,
-              (SELECT c.wait_reason FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id),
-              (SELECT h.state FROM held_items h WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text),
-              (SELECT p.attempts FROM withdrawal_payouts p WHERE p.withdrawal_id = w.withdrawal_id)
-            FROM withdrawals w
-            WHERE w.state = 1 AND w.asset_id = (SELECT asset_id FROM assets WHERE name = 'DEC') AND w.withdrawal_id > ?
-              AND NOT EXISTS (SELECT FROM settlement_transfers t WHERE t.withdrawal_id = w.withdrawal_id
-                AND t.state <> 'failed')
-              AND (SELECT c.state FROM withdrawal_checks c WHERE c.withdrawal_id = w.withdrawal_id) = 'accepted'
-            ORDER BY w.withdrawal_id LIMIT\s""" + PAGE;
+            SELECT withdrawal_id, account_id, address, amount, fee, wait_reason, held_state,
+              (SELECT p.attempts FROM withdrawal_payouts p WHERE p.withdrawal_id = w.withdrawal_id), stop_reason,
+              obstacles = '{}'
+            FROM open_withdrawals w
+            WHERE asset = 'DEC' AND withdrawal_id > ? AND payer = 'adapter' AND NOT is_signed
+              AND CASE WHEN stop_reason IS NULL THEN check_state = 'accepted' ELSE may_be_paid END
+            ORDER BY withdrawal_id LIMIT\s""" + PAGE;
 
     private final FundsContext context;
     private final TransferService transfers;
@@ -49,6 +53,11 @@ final class DecoinPayouts {
     private final ClusterCommands commands;
     private final PayoutHistory history;
     private final RefusedPayouts refused;
+    private final Supplier<CompletableFuture<Boolean>> barrier;
+    /** The barriers of the withdrawals that the chain has shown to be unpaid. Each is good for one round. */
+    private final Map<Long, CompletableFuture<Boolean>> cleared = new HashMap<>();
+
+    private final Set<Long> readyInRound = new HashSet<>();
 
     private long nextMs;
     private long after;
@@ -59,15 +68,22 @@ final class DecoinPayouts {
     private long waitingSinceMs = Long.MAX_VALUE;
     private String reason;
 
+    /**
+     * Creates the payer.
+     *
+     * @param barrier starts a {@link LedgerBarrier} on another thread, because settlement must not wait for it.
+     */
     DecoinPayouts(
             final FundsContext context,
             final TransferService transfers,
             final OpenItems open,
-            final ClusterCommands commands) {
+            final ClusterCommands commands,
+            final Supplier<CompletableFuture<Boolean>> barrier) {
         this.context = context;
         this.transfers = transfers;
         this.open = open;
         this.commands = commands;
+        this.barrier = barrier;
         history = new PayoutHistory(context, transfers);
         refused = new RefusedPayouts(transfers, context.retryMs);
     }
@@ -91,6 +107,7 @@ final class DecoinPayouts {
         int work = commands.collect(DecoinPayouts::onOutcome);
         if (!transfers.isTrusted()) {
             history.forget();
+            cleared.clear();
             return work;
         }
         if (nowMs < nextMs || nowMs < transfers.notBeforeMs()) {
@@ -100,15 +117,15 @@ final class DecoinPayouts {
         if (unpaid.isEmpty()) {
             commands.problem(null);
         }
-        final boolean isPaused = !unpaid.isEmpty()
-                && WithdrawalPauses.unpayable(transfers.database()).test("DEC");
         for (final Withdrawal withdrawal : unpaid) {
-            work += pay(withdrawal, isPaused, nowMs);
+            work += pay(withdrawal, nowMs);
         }
         if (unpaid.size() == PAGE) {
             after = unpaid.get(PAGE - 1).id();
         } else {
             after = 0;
+            cleared.keySet().retainAll(readyInRound);
+            readyInRound.clear();
             nextMs = nowMs + (isLookupPending ? LOOKUP_POLL_MS : context.pollMs);
             isLookupPending = false;
             waiting = waitingInRound;
@@ -120,7 +137,7 @@ final class DecoinPayouts {
         return work;
     }
 
-    private int pay(final Withdrawal withdrawal, final boolean isPaused, final long nowMs) throws SQLException {
+    private int pay(final Withdrawal withdrawal, final long nowMs) throws SQLException {
         if (!DecoinAddress.isValid(withdrawal.address())) {
             return fail(withdrawal, "not a DeCoin address: DEC or DECMS and 40 hex digits, lower case", nowMs);
         }
@@ -140,16 +157,16 @@ final class DecoinPayouts {
                     WaitReason.REFUND,
                     "the refused transfer of withdrawal " + withdrawal.id() + " stays valid until " + awaited.get());
         }
-        if (withdrawal.is(HeldItem.State.REJECTED)) {
+        if (withdrawal.stopReason() != null) {
             return isClear(withdrawal, nowMs)
-                    ? fail(withdrawal, "rejected by the operator", nowMs)
+                    ? fail(withdrawal, withdrawal.stopReason(), nowMs)
                     : await(
                             withdrawal,
                             WaitReason.REFUND,
                             "withdrawal " + withdrawal.id()
                                     + " is not refunded until the chain shows that it was not paid");
         }
-        if (isPaused) {
+        if (!withdrawal.isPayable()) {
             return 0;
         }
         if (withdrawal.isRefusedForGood() && !refused.isRetryDue(withdrawal.item())) {
@@ -172,7 +189,7 @@ final class DecoinPayouts {
                     "withdrawal " + withdrawal.id() + " of " + Decimal8.format(withdrawal.amount())
                             + " DEC waits until a wallet's confirmed balance covers it");
         }
-        if (!isClear(withdrawal, nowMs)) {
+        if (!tryClaim(withdrawal, nowMs)) {
             return 0;
         }
         if (withdrawal.isRefusedForGood()) {
@@ -192,6 +209,24 @@ final class DecoinPayouts {
         return 1;
     }
 
+    /** Asks the chain, then waits for the ledger, and then claims the withdrawal. Each step takes a call of its own. */
+    private boolean tryClaim(final Withdrawal withdrawal, final long nowMs) throws SQLException {
+        final long id = withdrawal.id();
+        readyInRound.add(id);
+        if (!cleared.containsKey(id)) {
+            if (cleared.size() >= PAGE || !isClear(withdrawal, nowMs)) {
+                return false;
+            }
+            cleared.put(id, barrier.get());
+        }
+        if (!cleared.get(id).isDone()) {
+            isLookupPending = true;
+            return false;
+        }
+        return cleared.remove(id).join()
+                && transfers.database().byIndex(connection -> WithdrawalClaims.forAdapter(connection, id));
+    }
+
     /** Whether the chain shows that the withdrawal is unpaid. Operators cannot override this check. */
     private boolean isClear(final Withdrawal withdrawal, final long nowMs) throws SQLException {
         if (history.isClear(withdrawal.id(), withdrawal.address(), nowMs)) {
@@ -205,7 +240,7 @@ final class DecoinPayouts {
         } else if (withdrawal.hold() == null || withdrawal.is(HeldItem.State.RELEASED)) {
             transfers.database().transact(connection -> {
                 HeldItems.reopen(connection, withdrawal.item());
-                HeldItems.hold(connection, withdrawal.item(), "the address's history cannot be checked", doubt.get());
+                HeldItems.hold(connection, withdrawal.item(), HeldItem.HISTORY_UNKNOWN, doubt.get());
                 return null;
             });
             if (withdrawal.is(HeldItem.State.RELEASED)) {
@@ -249,7 +284,9 @@ final class DecoinPayouts {
                         row.getLong(5),
                         row.getString(6),
                         row.getString(7),
-                        row.getInt(8)),
+                        row.getInt(8),
+                        row.getString(9),
+                        row.getBoolean(10)),
                 after);
     }
 
@@ -261,7 +298,9 @@ final class DecoinPayouts {
             long fee,
             String waitReason,
             String hold,
-            int attempts) {
+            int attempts,
+            String stopReason,
+            boolean isPayable) {
         boolean isRefusedForGood() {
             return RefusedPayouts.isRefusedForGood(attempts);
         }

@@ -6,7 +6,6 @@ import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.keys.MasterSeed;
-import io.unidatum.exchange.runtime.OperatorChecks;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.Setting;
 import io.unidatum.exchange.runtime.settings.SettingField;
@@ -70,9 +69,6 @@ public final class FundsContext {
 
     /** The most by which the cluster's clock is assumed to be ahead of this host's. */
     long clockSkewMs = 60_000;
-
-    /** The operator's screening program, which is called before a withdrawal is paid. */
-    public OperatorChecks checks = OperatorChecks.none();
 
     /** Wraps the cluster gateway, so that refunds can be cleared with the vault first. */
     public UnaryOperator<CommandGateway> guard = UnaryOperator.identity();

@@ -1,13 +1,14 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.custody.OpenItems;
-import io.unidatum.exchange.custody.WithdrawalChecks;
 import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
 import io.unidatum.exchange.decoin.FundsWork;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
+import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
@@ -25,8 +26,6 @@ final class FundsCycle implements FundsWork {
     private final OpenItems open;
     private final ChainScanner scanner;
     private final DepositCredits credits;
-    private final PayoutHistory history;
-    private final WithdrawalChecks checks;
     private final DecoinPayouts payouts;
     private final WithdrawalFinalizer ends;
     private final Sweeps sweeps;
@@ -47,16 +46,14 @@ final class FundsCycle implements FundsWork {
         final ClusterCommands failures = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
         final ClusterCommands completions =
                 commands(context, gateway, executor, FundsStep.BEFORE_END, FundsStep.AFTER_END);
-        final ClusterCommands refusals = commands(context, gateway, refunds, FundsStep.BEFORE_END, FundsStep.AFTER_END);
-        commands = new ClusterCommands[] {deposits, refusals, failures, completions};
+        commands = new ClusterCommands[] {deposits, failures, completions};
         this.transfers = transfers;
         open = new OpenItems(OPEN, context.pollMs, context.sweepMinimum);
         scanner = new ChainScanner(context, transfers);
         credits = new DepositCredits(context, transfers, open, deposits);
-        history = new PayoutHistory(context, transfers);
-        checks = new WithdrawalChecks(
-                context.checks, refusals, "a.name = 'DEC'", "true", history::isClear, open, context.pollMs);
-        payouts = new DecoinPayouts(context, transfers, open, failures);
+        final LedgerBarrier barrier = new LedgerBarrier(gateway, transfers.database(), context.commandTimeoutMs);
+        payouts = new DecoinPayouts(
+                context, transfers, open, failures, () -> CompletableFuture.supplyAsync(barrier::await, executor));
         ends = new WithdrawalFinalizer(context, transfers, open, completions);
         sweeps = new Sweeps(context, transfers, open);
         blockTrigger = new BlockTrigger(context, transfers, open);
@@ -81,11 +78,6 @@ final class FundsCycle implements FundsWork {
     public int doWork(final long nowMs) throws SQLException {
         int work = scanner.doWork(nowMs);
         work += credits.doWork(nowMs);
-        if (transfers.isTrusted()) {
-            work += checks.doWork(transfers.database(), nowMs);
-        } else {
-            history.forget();
-        }
         work += payouts.doWork(nowMs);
         work += ends.doWork(nowMs);
         work += sweeps.doWork(nowMs, payouts.fundsAreMissing());

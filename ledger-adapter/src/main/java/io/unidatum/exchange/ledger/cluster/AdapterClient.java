@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.CommandFailedException;
 import io.unidatum.exchange.client.CommandFailure;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.protocol.RejectMemory;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -75,8 +76,17 @@ public final class AdapterClient implements CommandGateway, AutoCloseable {
 
     @Override
     public BalancesPage balances(final long cursor, final long timeoutNs) {
+        return join(client.balances(cursor, timeoutNs));
+    }
+
+    @Override
+    public long journalEnd(final long timeoutNs) {
+        return join(client.journalEnd(timeoutNs));
+    }
+
+    private static <T> T join(final CompletableFuture<T> response) {
         try {
-            return client.balances(cursor, timeoutNs).join();
+            return response.join();
         } catch (final CompletionException ex) {
             if (ex.getCause() instanceof CommandFailedException failed) {
                 throw new CommandFailedException(failed.failure());

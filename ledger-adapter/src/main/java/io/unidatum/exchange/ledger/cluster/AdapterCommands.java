@@ -4,9 +4,14 @@ import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.order.DepositEncoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
+import java.util.regex.Pattern;
 
 /** Makes the commands that an adapter may send. Stateless; amounts are in units of 10<sup>-8</sup>. */
 public final class AdapterCommands {
+    /** Stands in the journal for a reason that does not fit there. The ledger replaces it with the full text. */
+    public static final String LONG_REASON = "refused: the list of withdrawals has the reason";
+
+    private static final Pattern SHORT_REASON = Pattern.compile("[ -~]{0," + EndWithdrawalEncoder.reasonLength() + "}");
     private static final byte[] NO_HASH = new byte[Hash256.LENGTH];
 
     private AdapterCommands() {}
@@ -75,10 +80,11 @@ public final class AdapterCommands {
     /**
      * Fails a withdrawal that will never be paid, which releases its held funds.
      *
-     * @param reason up to 64 printable ASCII characters.
+     * @param reason replaced with {@link #LONG_REASON} unless it has at most 64 printable ASCII characters.
      */
     public static AdapterCommand failWithdrawal(final long account, final long withdrawalId, final String reason) {
-        return end(account, withdrawalId, 0, WithdrawalState.FAILED, NO_HASH, reason);
+        final String fitting = SHORT_REASON.matcher(reason).matches() ? reason : LONG_REASON;
+        return end(account, withdrawalId, 0, WithdrawalState.FAILED, NO_HASH, fitting);
     }
 
     /**

@@ -30,6 +30,11 @@ public interface CommandGateway {
         throw new IllegalStateException("this session cannot ask for balances");
     }
 
+    /** Returns the sequence of the journal's last event. It blocks and fails as {@link #balances} does. */
+    default long journalEnd(final long timeoutNs) {
+        return balances(0, timeoutNs).sequence();
+    }
+
     /** An estimate of the cluster's time, in ns since 1970. */
     long clusterTimeNs();
 

@@ -35,11 +35,6 @@ public final class Database {
         return new Database(dataSource);
     }
 
-    /** Whether the tables may still lack events from before this term. It is false for unfenced access. */
-    public boolean isBehind() {
-        return term.isBehind();
-    }
-
     /**
      * Runs work in a transaction.
      *

@@ -14,7 +14,6 @@ public final class Term {
 
     private final long token;
     private final boolean isFenced;
-    private volatile boolean isBehind;
 
     private Term(final long token, final boolean isFenced) {
         this.token = token;
@@ -34,15 +33,6 @@ public final class Term {
     /** The term's token, which is greater than that of any term before. */
     public long token() {
         return token;
-    }
-
-    /** Whether the ledger may still lack events from before this term. */
-    public boolean isBehind() {
-        return isBehind;
-    }
-
-    public void behind(final boolean isNowBehind) {
-        isBehind = isNowBehind;
     }
 
     /**

@@ -9,18 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Terms {
     private final AtomicLong superseded = new AtomicLong();
-    private final boolean beginsBehind;
     private volatile Term current;
-
-    /** Creates an instance with no current term. */
-    public Terms() {
-        this(false);
-    }
-
-    /** Creates an instance with no current term, whose terms may begin as {@linkplain Term#isBehind behind}. */
-    public Terms(final boolean beginsBehind) {
-        this.beginsBehind = beginsBehind;
-    }
 
     /** Returns an instance with a permanent, unfenced term, for an adapter that is always active. */
     public static Terms always() {
@@ -42,7 +31,6 @@ public final class Terms {
     /** Begins a new term after a promotion. Writer thread only. */
     public Term begin(final long token) {
         final Term term = Term.of(token);
-        term.behind(beginsBehind);
         current = term;
         return term;
     }

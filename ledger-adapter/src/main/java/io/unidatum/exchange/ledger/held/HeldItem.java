@@ -9,6 +9,9 @@ import java.util.Locale;
  * @param amount units of 10<sup>-8</sup>.
  */
 public record HeldItem(Kind kind, String id, String network, Long account, String asset, Long amount) {
+    /** The reason for holding a DEC withdrawal of which the chain cannot show whether it was paid. */
+    public static final String HISTORY_UNKNOWN = "the address's history cannot be checked";
+
     /** Begins the ids of deposits that only a balance shows. It is the word "unlisted" in ASCII. */
     public static final String UNLISTED_PREFIX = "756e6c6973746564";
 

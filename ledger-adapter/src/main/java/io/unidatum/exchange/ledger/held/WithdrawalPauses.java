@@ -1,6 +1,5 @@
 package io.unidatum.exchange.ledger.held;
 
-import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
@@ -9,7 +8,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,14 +62,6 @@ public final class WithdrawalPauses {
     /** Returns the names of the paused assets. During a {@linkplain PaymentHolds hold}, these are all assets. */
     public static Set<String> assets(final Connection connection) throws SQLException {
         return Set.copyOf(Sql.list(connection, "SELECT asset FROM paused_assets", row -> row.getString(1)));
-    }
-
-    /**
-     * Returns a test for the assets that must not be paid now. It holds for all assets until the ledger has caught up,
-     * because the events that it lacks may start a hold.
-     */
-    public static Predicate<String> unpayable(final Database database) throws SQLException {
-        return database.isBehind() ? asset -> true : database.byIndex(WithdrawalPauses::assets)::contains;
     }
 
     /**

@@ -51,7 +51,9 @@ class FundsEndpointsTest {
 
     private void start(final long readWaitMs) throws IOException {
         harness.start();
+        harness.stopScreening();
         final CustodyContext ctx = new CustodyContext();
+        ctx.pollMs = 20;
         ctx.readWaitMs = readWaitMs;
         ctx.routes.add(harness.funds());
         custody = new Custody(ctx);
@@ -85,6 +87,18 @@ class FundsEndpointsTest {
         for (final String wrong : new String[] {"", "?account=", "?account=3", "?account=-1", "?account=2147483648"}) {
             assertThat(code(400, "/internal/deposit-address" + wrong)).isEqualTo("INVALID_PARAMETER");
         }
+    }
+
+    @Test
+    void shouldKnowItsWalletsAndDepositAddresses() throws Exception {
+        harness.runUntil("at rest", harness::isAtRest);
+        final String path = "/internal/own-address?address=";
+        final String wallet = harness.text("SELECT min(address) FROM settlement_wallets");
+
+        assertThat(ok(path + wallet).get("own").asBoolean()).isTrue();
+        assertThat(ok(path + harness.depositAddress(FIRST)).get("own").asBoolean())
+                .isTrue();
+        assertThat(ok(path + harness.outsider()).get("own").asBoolean()).isFalse();
     }
 
     @Test
@@ -153,16 +167,22 @@ class FundsEndpointsTest {
         assertThat(code(400, "/internal/withdrawals?account=1001&status=lost")).isEqualTo("INVALID_PARAMETER");
     }
 
-    /** Manually paid withdrawals must be screened even while another asset's chain is unavailable. */
+    /** A chain that is unavailable must delay neither a check nor the refund of a withdrawal that it has never seen. */
     @Test
-    void shouldDecideOnOtherAssetsWhileTheNodeIsDown() throws Exception {
+    void shouldCheckAndRefundWhileTheNodeIsDown() throws Exception {
         harness.node().close();
+        harness.runUntil("a start", () -> harness.number("SELECT count(claims_of) FROM withdrawal_payers") == 1);
         harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.USD, DEC, 7, "IBAN");
-        harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, 7, harness.outsider());
-        harness.runUntil("a decision", () -> harness.number("SELECT count(*) FROM withdrawal_checks") == 1);
-        assertThat(harness.text("SELECT a.name || ' ' || c.state FROM withdrawal_checks c JOIN withdrawals w"
-                        + " USING (withdrawal_id) JOIN assets a USING (asset_id)"))
-                .isEqualTo("USD accepted");
+        final long id = harness.exchange().requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, 7, harness.outsider());
+        harness.runUntil(
+                "the decisions",
+                () -> harness.number("SELECT count(*) FROM withdrawal_checks WHERE state = 'accepted'") == 2);
+
+        harness.execute("UPDATE withdrawals SET cancel_requested_at = now() WHERE withdrawal_id = " + id);
+
+        harness.runUntil("a refund", () -> harness.exchange().ends() == 1);
+        assertThat(harness.text("SELECT reason FROM withdrawals WHERE state = 3"))
+                .isEqualTo("cancelled by the customer");
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.unidatum.exchange.decoin.funds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.custody.WithdrawalScreeningAgent;
 import io.unidatum.exchange.decoin.ChainHarness;
 import io.unidatum.exchange.decoin.SettlementAgent;
 import io.unidatum.exchange.decoin.SettlementContext;
@@ -17,6 +19,7 @@ import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.runtime.OperatorChecks;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;
@@ -25,6 +28,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.agrona.LangUtil;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** Runs settlement and funds against a scripted exchange. Tests step, crash and restart the agent. */
 final class FundsHarness extends ChainHarness {
@@ -50,6 +57,8 @@ final class FundsHarness extends ChainHarness {
     private final ScriptedExchange exchange;
     private Funds funds;
     private SettlementAgent agent;
+    private AgentRunner screening;
+    private OperatorChecks checks = OperatorChecks.none();
     private int outsiders;
 
     FundsHarness() throws Exception {
@@ -134,10 +143,37 @@ final class FundsHarness extends ChainHarness {
         settlementContext.conclude();
         agent = new SettlementAgent(settlementContext, dataSource(), terms);
         exchange.follow(agent.decListener());
+        startScreening(terms);
+    }
+
+    /** Sets the operator's program for later starts. */
+    void checks(final OperatorChecks program) {
+        checks = program;
+    }
+
+    /** Leaves the screening of withdrawals to a {@code Custody} that the test starts. */
+    void stopScreening() {
+        CloseHelper.close(screening);
+    }
+
+    private void startScreening(final Terms terms) {
+        stopScreening();
+        final CustodyContext context = new CustodyContext();
+        context.routes.add(funds);
+        context.checks = checks;
+        context.pollMs = 10;
+        context.retryMs = 100;
+        screening = new AgentRunner(
+                new SleepingMillisIdleStrategy(context.pollMs),
+                LangUtil::rethrowUnchecked,
+                null,
+                new WithdrawalScreeningAgent(context, exchange, Runnable::run, dataSource(), terms));
+        AgentRunner.startOnThread(screening);
     }
 
     @Override
     public void crash() {
+        stopScreening();
         agent.onClose();
         funds.close();
     }

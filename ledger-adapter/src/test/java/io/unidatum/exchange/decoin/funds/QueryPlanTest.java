@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.custody.WithdrawalChecks;
+import io.unidatum.exchange.custody.WithdrawalRefunds;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.testing.Slow;
@@ -28,8 +29,8 @@ class QueryPlanTest {
                     statement.execute("SET plan_cache_mode = force_generic_plan");
                     prepare(statement, "paid", "(integer, bigint, integer, bigint)", WithdrawalFinalizer.PAID);
                     prepare(statement, "unpaid", "(bigint)", DecoinPayouts.UNPAID);
-                    prepare(statement, "undecided", "", String.format(WithdrawalChecks.UNDECIDED, "NULL::text", ""));
-                    prepare(statement, "refused", "", String.format(WithdrawalChecks.REFUSED, ""));
+                    prepare(statement, "undecided", "", String.format(WithdrawalChecks.UNDECIDED, "NULL::text"));
+                    prepare(statement, "refused", "", WithdrawalRefunds.STOPPED);
                     prepare(statement, "any_open", "(bigint)", FundsCycle.OPEN);
                     prepare(statement, "unswept", "(bigint)", Sweeps.UNSWEPT);
                     prepare(statement, "due", "(integer, bigint, bigint)", DepositCredits.DUE);

@@ -66,6 +66,7 @@ public final class ScriptedExchange implements CommandGateway {
 
     private boolean lagging;
     private boolean away;
+    private boolean isEndUnderstated;
 
     public ScriptedExchange(final DataSource dataSource) throws SQLException {
         this.dataSource = dataSource;
@@ -113,8 +114,9 @@ public final class ScriptedExchange implements CommandGateway {
         }
     }
 
-    public synchronized boolean isLagging() {
-        return lagging;
+    /** Reports the ledger's position as the journal's end while it lags, as a concurrent caller may have read it. */
+    public synchronized void understateJournalEnd() {
+        isEndUnderstated = true;
     }
 
     /** Forgets the ids of all deposits so far, as the cluster does with old ones. */
@@ -240,7 +242,7 @@ public final class ScriptedExchange implements CommandGateway {
         if (away) {
             throw new CommandFailedException(CommandFailure.UNAVAILABLE);
         }
-        return new BalancesPage(sequence, 0, 0, List.of());
+        return new BalancesPage(isEndUnderstated ? sequence - unwritten.size() : sequence, 0, 0, List.of());
     }
 
     @Override

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a withdrawal is paid only if both the address book and the operator's screening program accept it. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -42,14 +44,19 @@ class WithdrawalChecksTest {
         harness.close();
     }
 
-    @Test
-    void shouldPayOnlyToTheAddressBook() throws Exception {
+    /** The first schema is that of an accounts service which is not upgraded yet. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"V2__address_books.sql", "V2__address_books.sql V13__beneficiaries.sql V15__bank_codes.sql"})
+    void shouldPayOnlyToTheAddressBook(final String migrations) throws Exception {
         final String known = harness.outsider();
         final String young = harness.outsider();
         final String unknown = harness.outsider();
-        harness.execute(
-                "CREATE SCHEMA people; SET search_path = people;" + Files.readString(PEOPLE.resolve("V1__people.sql"))
-                        + Files.readString(PEOPLE.resolve("V2__address_books.sql")) + "; SET search_path = public");
+        harness.execute("CREATE SCHEMA people");
+        for (final String file : ("V1__people.sql " + migrations).split(" ")) {
+            harness.execute("SET search_path = people;" + Files.readString(PEOPLE.resolve(file))
+                    + "; SET search_path = public");
+        }
         harness.execute(
                 "INSERT INTO people.person (email, email_key, account) VALUES ('a@b.cd', 'a@b.cd', " + FIRST + ")");
         harness.execute("INSERT INTO people.address_book SELECT person_id FROM people.person");
@@ -90,9 +97,8 @@ class WithdrawalChecksTest {
         try {
             final URI url =
                     URI.create("http://127.0.0.1:" + program.getAddress().getPort() + "/");
-            final FundsContext ctx = FundsHarness.fastFunds();
-            ctx.checks = new OperatorChecks(url, "a secret");
-            harness.start(ctx, FundsHarness.fastSettlement());
+            harness.checks(new OperatorChecks(url, "a secret"));
+            harness.start();
             final String address = harness.outsider();
             withdraw(FIRST, address);
             withdraw(FIRST + 1, address);

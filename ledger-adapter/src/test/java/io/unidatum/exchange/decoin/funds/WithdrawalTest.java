@@ -174,6 +174,8 @@ class WithdrawalTest {
         final long released = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, DEC, FEE, unreadable);
         final long rejected = exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 2 * DEC, FEE, unreadable);
         harness.runUntil("held", () -> harness.number("SELECT count(*) FROM held_items_open") == 2);
+        // After a restore, the absence of a claim no longer proves that nothing was paid.
+        harness.execute("UPDATE withdrawal_payers SET claims_of = NULL");
 
         final PayoutViews views = new PayoutViews(harness.dataSource(), FIRST);
         views.decide(released, HeldItem.State.RELEASED);
@@ -401,6 +403,7 @@ class WithdrawalTest {
         harness.runUntil("at rest", harness::isAtRest);
         final String address = harness.outsider();
         exchange.requestWithdrawal(FIRST, ScriptedExchange.DEC, 10 * DEC, FEE, address);
+        harness.runUntil("claimed", () -> harness.number("SELECT count(*) FROM withdrawal_payouts") == 1);
         exchange.away(true);
         harness.runUntil(
                 "paid",

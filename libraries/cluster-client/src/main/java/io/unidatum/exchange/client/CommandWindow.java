@@ -179,7 +179,8 @@ final class CommandWindow {
         }
 
         final RejectReason reason = outcome.rejectReason();
-        if (RejectMemory.holdsForEveryCopy(reason)) {
+        if (RejectMemory.holdsForEveryCopy(reason)
+                && !RejectMemory.isRefusedPayment(outcome.commandTemplateId(), reason)) {
             complete(command, outcome);
         } else if (command.copies > command.responses) {
             command.isHolding = isCurrentTerm;

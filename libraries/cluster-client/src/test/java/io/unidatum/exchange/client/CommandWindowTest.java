@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.order.CancelOrderEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,18 @@ class CommandWindowTest {
         assertThat(told).containsExactly("2 NONE", "1 INSUFFICIENT_BALANCE");
         assertThat(window.size()).isEqualTo(1);
         assertThat(released).hasSize(2);
+    }
+
+    @Test
+    void shouldNotReportARefusedPaymentWhileAnotherCopyMayBeExecuted() {
+        add(1);
+        window.send(transport, 0);
+        window.tick(transport, true, RESEND_NS);
+
+        answer(1, TransferDecoder.TEMPLATE_ID, RejectReason.INSUFFICIENT_BALANCE, true);
+        answer(1, TransferDecoder.TEMPLATE_ID, RejectReason.NONE, true);
+
+        assertThat(told).containsExactly("1 NONE");
     }
 
     @Test
@@ -286,11 +299,16 @@ class CommandWindowTest {
     }
 
     private void answer(final long id, final RejectReason reason, final boolean isOfThisTerm) {
+        answer(id, CancelOrderDecoder.TEMPLATE_ID, reason, isOfThisTerm);
+    }
+
+    private void answer(final long id, final int templateId, final RejectReason reason, final boolean isOfThisTerm) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         new CommandOutcomeEncoder()
                 .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                 .requestIdHigh(5)
                 .requestIdLow(id)
+                .commandTemplateId(templateId)
                 .rejectReason(reason);
         window.onOutcome(
                 new CommandOutcomeDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()), isOfThisTerm);

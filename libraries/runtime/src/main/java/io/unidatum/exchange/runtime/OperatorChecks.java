@@ -24,7 +24,7 @@ public final class OperatorChecks {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_RESPONSE_BYTES = 16 * 1024;
-    private static final int MAX_REASON_LENGTH = 64;
+    private static final int MAX_REASON_LENGTH = 300;
 
     private final URI url;
     private final String secret;
@@ -48,7 +48,7 @@ public final class OperatorChecks {
     /**
      * The screening service's response.
      *
-     * @param reason an explanation for the customer, at most 64 printable ASCII characters; empty if there is none.
+     * @param reason an explanation for the customer, one line of at most 300 characters; empty if there is none.
      */
     public record Response(Decision decision, String reason) {}
 
@@ -108,9 +108,13 @@ public final class OperatorChecks {
         try {
             final JsonNode json = MAPPER.readTree(body);
             final String decision = json.path("decision").asText();
-            final String sanitised = json.path("reason").asText().replaceAll("[^ -~]", "?");
-            final String reason =
-                    sanitised.length() > MAX_REASON_LENGTH ? sanitised.substring(0, MAX_REASON_LENGTH) : sanitised;
+            final int[] characters = json.path("reason")
+                    .asText("")
+                    .replaceAll("\\p{Cc}", " ")
+                    .codePoints()
+                    .limit(MAX_REASON_LENGTH)
+                    .toArray();
+            final String reason = new String(characters, 0, characters.length);
             if (status == 200) {
                 switch (decision) {
                     case "accept":

@@ -68,7 +68,7 @@ class OperatorChecksTest {
             delimiter = '|',
             value = {
                 "200 | {\"decision\":\"refuse\",\"reason\":\"on a list\"} | REFUSED | on a list",
-                "200 | {\"decision\":\"refuse\",\"reason\":\"línea\"} | REFUSED | l?nea",
+                "200 | {\"decision\":\"refuse\",\"reason\":\"línea\"} | REFUSED | línea",
                 "200 | {\"decision\":\"wait\",\"reason\":\"asked a colleague\"} | WAITING | asked a colleague",
                 "200 | {\"decision\":\"ACCEPT\"} | WAITING | the operator's checks did not answer",
                 "200 | accept | WAITING | the operator's checks did not answer",

@@ -75,6 +75,7 @@ class FieldExtremesTest {
                 "DEAD_MAN",
                 "WITHDRAWAL_RULES",
                 "WITHDRAW",
+                "CANCEL_WITHDRAWAL",
                 "END_WITHDRAWAL",
                 "ADMIN",
                 "RETENTION",

@@ -8,15 +8,19 @@ import io.unidatum.exchange.engine.fixture.EngineUnderTest;
 import io.unidatum.exchange.engine.fixture.Histories;
 import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.RandomStep;
+import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the state machine matches the reference model exactly for random commands. */
 class StateMachineModelTest {
@@ -105,6 +109,24 @@ class StateMachineModelTest {
             inputs.draw("before", Histories.upTo(200)).forEach(exchange::step);
             exchange.switchOn(EncodingVersions.CUTOFFS);
             inputs.draw("after", Histories.upTo(100)).forEach(exchange::step);
+        });
+    }
+
+    /** The first account has a sub-account. It is blocked just before the switch, so that it still has its orders. */
+    @ParameterizedTest
+    @ValueSource(ints = {EncodingVersions.LASTING_STOPS, EncodingVersions.CUTOFFS})
+    @Slow
+    void shouldDoWhatTheModelDoesBeforeAndAfterSafeguardsAreSwitchedOn(final int oldVersion) {
+        Property.tries(8).check(inputs -> {
+            final ModelledExchange exchange = new ModelledExchange(oldVersion);
+            inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
+            exchange.operate(commands -> {
+                commands.account = StepWriter.FIRST_ACCOUNT;
+                return commands.setAccount(AccountStatus.BLOCKED, 0, 0, 0, "");
+            });
+            exchange.switchOn(EncodingVersions.SAFEGUARDS);
+            assertThat(exchange.model.openOrders()).noneMatch(order -> order.account() == StepWriter.FIRST_ACCOUNT);
+            inputs.draw("after", Histories.upTo(60)).forEach(exchange::step);
         });
     }
 
@@ -213,6 +235,24 @@ class StateMachineModelTest {
                             case RETENTION, WITHDRAW -> step.with(RandomStep.Kind.TERMS, 0);
                             case SPENDING, FEES -> step.with(RandomStep.Kind.LISTING, 0);
                             case ADMIN, REPLACE -> step.with(RandomStep.Kind.STATUS, 0);
+                            default -> step;
+                        });
+            }
+        });
+    }
+
+    /** The rules give the markets bands of a few ticks, so that their reference prices often stop market orders. */
+    @Test
+    @Slow
+    void shouldDoWhatTheModelDoesWhileBandsAreNarrow() {
+        Property.tries(20).check(Histories.upTo(250), history -> {
+            final ModelledExchange exchange = new ModelledExchange();
+            for (final RandomStep step : history) {
+                exchange.step(
+                        switch (step.kind()) {
+                            case RETENTION, WITHDRAW, ADMIN -> step.with(RandomStep.Kind.RULES, 0);
+                            case SPENDING, FEES, STATUS -> step.with(RandomStep.Kind.MARKET, 0);
+                            case KILL_SWITCH, ODD -> step.with(RandomStep.Kind.TIMER, 0);
                             default -> step;
                         });
             }

@@ -6,15 +6,20 @@ import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.cluster.RecordingLog;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.node.archive.CopyArchive;
 import io.unidatum.exchange.node.archive.RecordingCopy;
+import io.unidatum.exchange.node.archive.SnapshotList;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
 import io.unidatum.exchange.node.membership.MemberCopy;
+import io.unidatum.exchange.node.membership.MemberState;
+import io.unidatum.exchange.node.membership.PeerStates;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
@@ -114,8 +119,41 @@ class MemberJoiningTest {
         assertThatTailsAreTheSame();
     }
 
+    /** A member that loses power just after the others have taken a snapshot comes back without that snapshot. */
     @Test
     @Order(3)
+    @Slow
+    void shouldListTheCopiedSnapshotEvenIfTheSourceOfTheLogLacksIt(@TempDir final Path directory) throws IOException {
+        final PeerStates peers = new PeerStates(cluster.members());
+        final MemberState owner = peers.query().get(cluster.awaitLeader());
+        final MemberState withoutSnapshots = new MemberState(
+                owner.memberId(),
+                true,
+                false,
+                owner.leaderId(),
+                owner.term(),
+                owner.commitPosition(),
+                0,
+                0,
+                owner.entries().stream()
+                        .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_TERM)
+                        .toList());
+        final String aeronDirectory = cluster.clientAeronDirectoryName() + "-copy";
+        try (CopyArchive archive =
+                        new CopyArchive(aeronDirectory, directory.resolve("archive"), "127.0.0.1", SEGMENT, 0);
+                RecordingCopy recordings = archive.client(() -> false)) {
+            final MemberCopy copy = new MemberCopy(recordings, cluster.members(), "127.0.0.1");
+            copy.copyJournalAndSnapshot(() -> owner, false);
+            copy.copyLog(withoutSnapshots, copy.snapshot().logPosition());
+
+            copy.complete(directory, withoutSnapshots, owner.term());
+
+            assertThat(SnapshotList.read(directory).newest()).isEqualTo(copy.snapshot());
+        }
+    }
+
+    @Test
+    @Order(4)
     @Slow
     void shouldRejoinWithoutItsDataWhereLogAndJournalAreTrimmed() {
         // The restored member keeps its journal from the beginning until the next snapshot.
@@ -139,7 +177,7 @@ class MemberJoiningTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     @Slow
     void shouldKeepAcknowledgedOrdersWhenTheOthersDieAfterItRejoins() {
         final int lost = follower();
@@ -163,7 +201,7 @@ class MemberJoiningTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     @Slow
     void shouldCopyItsJournalWhenItEndsBeforeItsSnapshot() throws IOException {
         final int follower = follower();
@@ -180,7 +218,7 @@ class MemberJoiningTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     @Slow
     void shouldNotWaitForTheJournalOfAMemberThatIsDown() throws IOException {
         final long recordingId = journalRecordingId(2);
@@ -200,7 +238,7 @@ class MemberJoiningTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     @Slow
     void shouldWaitWithAdviceWhileAMajorityHasNoData() {
         final int leader = cluster.awaitLeader();

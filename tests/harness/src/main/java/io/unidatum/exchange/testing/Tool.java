@@ -19,6 +19,7 @@ public enum Tool {
     JQ,
     NODE,
     PGBACKREST,
+    POSTFIX,
     POSTGRESQL,
     PROMTOOL,
     PYTHON,

@@ -75,6 +75,7 @@ class BusinessYearTest {
 
     private void list() {
         admin("create-asset 5 LTC --display-name Litecoin");
+        assertThat(admin("show assets")).containsPattern("USD .*2 decimals");
         admin("create-asset 6 EUR --display-name Euro --decimals 2");
         final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(7);
         admin("create-instrument 5 LTC/EUR --tick 0.01 --lot 0.001 --max-quantity 10000 --min-notional 5 --opens " + day
@@ -176,10 +177,10 @@ class BusinessYearTest {
 
     /** The auction earned 0.1 % of 400 from each side, and the second trade 0.3 % of 121.575 in all. */
     private void collectFees() {
-        final String first = "collect-fees trading EUR 0.5 " + OPERATOR + " --id 2027-06";
+        final String first = "collect-fees trading EUR 0.5 " + OPERATOR + " --id 2027-06 --new-account";
         admin(first);
         assertThat(SharedExchange.admin(exchange, 1, first.split(" "))).contains("nothing has moved");
-        assertThat(admin("collect-fees trading EUR all " + OPERATOR + " --id 2027-12"))
+        assertThat(admin("collect-fees trading EUR all " + OPERATOR + " --id 2027-12 --new-account"))
                 .startsWith("Moved 0.664725 EUR");
 
         awaitBalance(OPERATOR, "EUR", "1.164725");

@@ -9,6 +9,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.fixtures.web.ApiDescription;
+import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 
 /** Calls every operation in docs/openapi.yaml on a running exchange, and validates the requests and responses. */
 final class EveryOperation {
+    private static final String PAYEE = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
     private static final ObjectMapper JSON = new ObjectMapper();
     /** No other test trades for this account. */
     private static final long ACCOUNT = 1005;
@@ -113,18 +115,19 @@ final class EveryOperation {
 
     private void askFunds(final String tradeId) throws IOException, InterruptedException {
         final String withdrawals = "/api/v1/account/withdrawals";
+        ask("GET", "/api/v1/account/withdrawal-limit", "?asset=DEC", null);
         ask("GET", "/api/v1/account/deposit-instructions", "?asset=USD", null);
         final String address = ask("GET", "/api/v1/account/deposit-address", "?asset=DEC", null)
                 .path("address")
                 .asText();
+        exchange.decoin().pay(address, Decimal8.ONE);
         final String id = ask(
                         "POST",
                         withdrawals,
                         "",
-                        "{'asset':'DEC','amount':'25','address':'" + address + "','max_fee':'0.01'}")
+                        "{'asset':'DEC','amount':'25','address':'" + PAYEE + "','max_fee':'0.01'}")
                 .path("withdrawal_id")
                 .asText();
-        // The withdrawal goes to the account's own address, so it also appears as a deposit.
         await("the deposit")
                 .atMost(SOON)
                 .until(() -> exchange.trader(ACCOUNT)
@@ -136,6 +139,10 @@ final class EveryOperation {
         ask("GET", "/api/v1/account/deposits", "", null);
         ask("GET", withdrawals, "", null);
         ask("GET", withdrawals + "/{id}", "", null, id);
+        final ClerkWithdrawal unwanted = ClerkWithdrawal.released(exchange, ACCOUNT);
+        ask("DELETE", withdrawals + "/{id}", "", null, unwanted.id());
+        unwanted.refund();
+        ask("DELETE", withdrawals + "/{id}", "", null, unwanted.id());
         ask(1001, "GET", "/api/v1/settlement/trades/{trade_id}", "", null, tradeId);
         await("a statement")
                 .atMost(SOON)
@@ -216,7 +223,7 @@ final class EveryOperation {
     private String askAddressBook(final String people) throws IOException, InterruptedException {
         final String book = people + "/addresses";
         ask("PUT", book, "", "{'on':true}");
-        ask("POST", book, "", "{'label':'cold','asset':'DEC','address':'DEC0a'}");
+        ask("POST", book, "", "{'label':'cold','asset':'DEC','address':'" + PAYEE + "'}");
         final String id = ask("GET", book, "", null).at("/addresses/0/id").asText();
         ask("DELETE", book + "/{id}", "", null, id);
         return ask("PUT", book, "", "{'on':false}").path("message").asText().replaceFirst("(?s).*#stop=(\\S+).*", "$1");

@@ -11,15 +11,22 @@ import java.io.StringWriter;
 final class InProcessCommand {
     private InProcessCommand() {}
 
+    record Result(int exitCode, String output) {}
+
     /** Runs a command, checks its exit code, and returns what it printed. */
     static String run(final SettingSource settings, final int exitCode, final String... arguments) {
+        final Result result = attempt(settings, arguments);
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
+        return result.output();
+    }
+
+    static Result attempt(final SettingSource settings, final String... arguments) {
         final StringWriter output = new StringWriter();
         final PrintWriter writer = new PrintWriter(output, true);
-        final int actual = ExchangeCommand.commandLineFor(arguments, settings)
+        final int exitCode = ExchangeCommand.commandLineFor(arguments, settings)
                 .setOut(writer)
                 .setErr(writer)
                 .execute(arguments);
-        assertThat(actual).as(output.toString()).isEqualTo(exitCode);
-        return output.toString();
+        return new Result(exitCode, output.toString());
     }
 }

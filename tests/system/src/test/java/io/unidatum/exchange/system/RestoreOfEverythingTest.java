@@ -16,9 +16,7 @@ import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.runtime.Daemons;
-import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
@@ -34,7 +32,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -49,7 +46,6 @@ class RestoreOfEverythingTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final long ONE = 100_000_000L;
     private static final BigInteger ETHER = BigInteger.TEN.pow(18);
-    private static final String CUSTODIAN_SECRET = "the secret of the bank's program";
     private static final String OLD_PASSWORD = "plum gravel ninety tundra";
     private static final String NEW_PASSWORD = "walnut ferry sixteen canyon";
     private static final String DEC_PAYEE = "DEC" + "4d".repeat(20);
@@ -98,6 +94,8 @@ class RestoreOfEverythingTest {
     private String paid;
     private String failed;
     private String unpaid;
+    private String cancelled;
+    private List<String> lostPayments;
     private Map<String, String> balances;
 
     @Test
@@ -113,7 +111,7 @@ class RestoreOfEverythingTest {
                 RunningExchange running = exchange) {
             postgres.create(Path.of("../../deploy/pgbackrest/configure").toAbsolutePath(), "64MiB");
             postgres.attach(running);
-            DurableFiles.replaceSecret(folder.resolve("data/secrets/custodian.secret"), CUSTODIAN_SECRET);
+            CustodianClient.enable(exchange);
             running.start();
             setUp();
             running.run(0, "backups", "--once", "--backup-postgres=dump");
@@ -139,21 +137,27 @@ class RestoreOfEverythingTest {
             statement.add(1_000L);
         }
         await().atMost(TIMEOUT).until(() -> hasEuros(BEN));
-        paid = withdraw(ANN, "EUR", "100", "TESTACCOUNT1");
-        failed = withdraw(ANN, "EUR", "200", "TESTACCOUNT2");
-        unpaid = withdraw(ANN, "EUR", "300", "TESTACCOUNT3");
+        paid = withdraw(ANN, "EUR", "100", "DE62370400440532013001");
+        failed = withdraw(ANN, "EUR", "200", "DE35370400440532013002");
+        unpaid = withdraw(ANN, "EUR", "300", "DE08370400440532013003");
+        cancelled = withdraw(ANN, "EUR", "10", "DE89370400440532013000");
         unchanged = new Registered(exchange, "unchanged@example.org", OLD_PASSWORD);
         resetter = new Registered(exchange, "resetter@example.org", OLD_PASSWORD);
         keptKey = unchanged.createKey();
         revokedKey = unchanged.createKey();
-        awaitRows("FROM withdrawal_checks HAVING count(*) = 3");
+        awaitRows("FROM withdrawal_claims HAVING count(*) = 4");
         awaitRows("FROM settlement_transfers HAVING count(*) > 0 AND bool_and(state = 'confirmed')");
     }
 
     private void moveMoney() throws Exception {
         admin("end-withdrawal " + paid + " --completed wire-1 --network-fee 1");
-        admin("end-withdrawal " + failed + " --failed --reason closed");
-        final String byCustodian = withdraw(BEN, "EUR", "400", "TESTACCOUNT4");
+        admin("end-withdrawal " + failed + " --failed --unpaid --reason closed");
+        final RestResponse cancel = new RestDriver(
+                        exchange.http(), exchange.host(), exchange.ports().rest(0), TIMEOUT)
+                .call(RestRequest.of("DELETE", "/api/v1/account/withdrawals/" + cancelled, null)
+                        .as(ANN));
+        assertThat(cancel.status()).as(cancel.error()).isEqualTo(202);
+        final String byCustodian = withdraw(BEN, "EUR", "400", "DE78370400440532013004");
         await().atMost(TIMEOUT).until(() -> payable().contains(byCustodian));
         custodian("POST", "withdrawals/" + byCustodian, "{\"status\":\"completed\"}");
         admin("deposit " + BEN + " EUR 50 --id wire-2");
@@ -162,14 +166,14 @@ class RestoreOfEverythingTest {
         admin("adjust --reason recalled -- " + BEN + " EUR -3");
         admin("deposit " + DEBTOR + " EUR 500 --id wire-3");
         await().atMost(TIMEOUT).until(() -> hasEuros(DEBTOR));
-        admin("end-withdrawal " + withdraw(DEBTOR, "EUR", "450", "TESTACCOUNT5") + " --completed wire-4");
+        admin("end-withdrawal " + withdraw(DEBTOR, "EUR", "450", "DE51370400440532013005") + " --completed wire-4");
         statement.addAll(List.of(-101L, -400L, 50L, 70L, -3L, -3L, 500L, -450L));
 
         exchange.decoin().pay(FundsRequests.address(exchange, DEPOSITOR, "DEC"), 5 * ONE);
         ethereum().pay(FundsRequests.address(exchange, DEPOSITOR, "ETH"), ETHER);
         awaitRows("FROM settlement_transfers WHERE kind = 'sweep' AND state = 'confirmed'");
-        withdraw(BEN, "DEC", "25", DEC_PAYEE);
-        withdraw(BEN, "ETH", "0.5", ETH_PAYEE);
+        lostPayments =
+                List.of(byCustodian, withdraw(BEN, "DEC", "25", DEC_PAYEE), withdraw(BEN, "ETH", "0.5", ETH_PAYEE));
         awaitRows("FROM withdrawals HAVING count(*) FILTER (WHERE state = 2) = 5");
         awaitRows("FROM network_deposits n JOIN deposits USING (deposit_id)");
         balances = depositorsBalances();
@@ -193,7 +197,7 @@ class RestoreOfEverythingTest {
                 .contains("Withdrawal " + paid + " of 100 EUR of account 1003 is completed again")
                 .contains("Settlement has resumed", "not fully repaired")
                 .containsOnlyOnce("Not done")
-                .contains("Not done: Withdrawal 5 of 450 EUR")
+                .contains("Not done: Withdrawal 6 of 450 EUR")
                 .doesNotContain("cannot be read");
     }
 
@@ -205,7 +209,11 @@ class RestoreOfEverythingTest {
         Daemons.start("run", start);
         await().atMost(TIMEOUT)
                 .ignoreException(UncheckedIOException.class)
-                .until(() -> exchange.processes().all().containsKey("ledger"));
+                .until(() -> start.isDone() || exchange.processes().all().containsKey("ledger"));
+        if (start.isDone()) {
+            // The start cannot succeed without the ledger adapter, so this reports why it has failed.
+            start.get();
+        }
         final FutureTask<String> adopt = new FutureTask<>(() -> exchange.run(1, "settlement", "adopt"));
         Daemons.start("adopt", adopt);
         awaitRows("FROM pg_stat_activity WHERE application_name = 'exchange-adopt'");
@@ -234,8 +242,14 @@ class RestoreOfEverythingTest {
         assertThat(admin("show accounts " + LEAVER)).contains("CLOSED");
         assertThat(admin("show principals")).containsPattern(dismissedOperator + " +OPERATOR +disabled");
 
+        assertThat(lostPayments)
+                .as("repetitions under the keys of lost payments")
+                .containsExactly(
+                        withdraw(BEN, "EUR", "400", "DE78370400440532013004"),
+                        withdraw(BEN, "DEC", "25", DEC_PAYEE),
+                        withdraw(BEN, "ETH", "0.5", ETH_PAYEE));
         assertThat(ledger.pairs("SELECT withdrawal_id, state FROM withdrawals"))
-                .isEqualTo(Map.of(paid, "2", failed, "3", unpaid, "1"));
+                .isEqualTo(Map.of(paid, "2", failed, "3", unpaid, "1", cancelled, "1"));
         assertThat(payable()).isEmpty();
         assertThat(admin("checks")).contains("paused").doesNotContain("accepted");
         assertThat(admin("withdrawals")).contains("do not pay these assets");
@@ -267,6 +281,7 @@ class RestoreOfEverythingTest {
         assertThat(admin("resume all")).contains("Payments are no longer held");
 
         assertThat(payable()).containsExactly(unpaid);
+        assertThat(admin("withdrawals")).contains("do not pay withdrawal " + cancelled + ": it has been cancelled");
         assertThat(resetter.acceptsPassword(NEW_PASSWORD)).isTrue();
         await().atMost(TIMEOUT).until(() -> decoinBalance(LATER_DEC_PAYEE) == 2 * ONE);
         assertThat(decoinBalance(DEC_PAYEE)).isEqualTo(25 * ONE);
@@ -317,14 +332,7 @@ class RestoreOfEverythingTest {
     }
 
     private JsonNode custodian(final String method, final String resource, final String body) {
-        final String path = "/custodian/" + resource;
-        final String time = Long.toString(System.currentTimeMillis());
-        final String signed = String.join("\n", time, method, path, Objects.toString(body, ""));
-        final RestResponse response = new RestDriver(
-                        exchange.http(), exchange.host(), exchange.ports().ledgerStatus(0), TIMEOUT)
-                .call(RestRequest.of(method, path, body)
-                        .with("X-Timestamp", time)
-                        .with("X-Signature", Hmac.sign(CUSTODIAN_SECRET, signed)));
+        final RestResponse response = CustodianClient.call(exchange, 0, method, resource, body);
         assertThat(response.isOk()).as(response.error()).isTrue();
         return response.body();
     }

@@ -47,7 +47,7 @@ class SdksTest {
     @BeforeAll
     static void build(final RunningExchange exchange) throws Exception {
         run(Map.of(), ROOT.resolve("clients/build").toString()).successfully();
-        final String key = SharedExchange.admin(exchange, "api-key", "1020");
+        final String key = SharedExchange.admin(exchange, "api-key", "1020", "--withdraw");
         final Path secret = Files.writeString(folder.resolve("secret"), found("secret: *(\\w+)", key));
         ENVIRONMENT.put(
                 "EXCHANGE_URL",
@@ -71,6 +71,30 @@ class SdksTest {
         assertThat(run(ENVIRONMENT, "node", "--test-reporter=tap", BUILT + "/test/all.js")
                         .successfully())
                 .containsPattern("# pass [1-9]");
+    }
+
+    @Test
+    void shouldCancelAWithdrawalOnceItsClerkConfirmsThatItIsUnpaid(final RunningExchange exchange) throws Exception {
+        final ClerkWithdrawal withdrawal = ClerkWithdrawal.released(exchange, 1020);
+        final String id = withdrawal.id();
+        final String python = "import unidatum; print(unidatum.Client().cancel_withdrawal('" + id + "'))";
+        final String typescript =
+                "import { Client } from 'unidatum'; console.log(await new Client().cancelWithdrawal({ id: '" + id
+                        + "' }))";
+        final String cli = BUILT + "/node_modules/unidatum/dist/src/cli.js";
+        try {
+            assertThat(run(ENVIRONMENT, PYTHON, "-c", python).successfully())
+                    .contains("'status': 'pending'", "'cancel_requested': True", "the payer to confirm");
+            assertThat(run(ENVIRONMENT, "node", "--input-type=module", "-e", typescript)
+                            .successfully())
+                    .contains("status: 'pending'", "cancel_requested: true");
+        } finally {
+            withdrawal.refund();
+        }
+
+        assertThat(run(ENVIRONMENT, "node", cli, "cancel-withdrawal", "--id", id, "--allow", "withdraw")
+                        .successfully())
+                .contains("\"status\": \"failed\"");
     }
 
     @Test

@@ -41,10 +41,11 @@ final class SharedExchange implements ParameterResolver {
             settings.put("AERON_FOLDER", folder.toString());
             exchange = new RunningExchange(Launcher.prepared(), folder.resolve("data"), settings);
             try {
+                CustodianClient.enable(exchange);
                 exchange.start();
-            } catch (final IllegalStateException ex) {
+            } catch (final IOException | IllegalStateException ex) {
                 close();
-                throw ex;
+                throw new IllegalStateException("the shared exchange did not start", ex);
             }
         }
 
@@ -62,11 +63,25 @@ final class SharedExchange implements ParameterResolver {
 
     /** Likewise, for a command that must end with the given exit code. */
     static String admin(final RunningExchange exchange, final int exitCode, final String... words) {
-        final String[] arguments =
-                Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
+        final String[] arguments = ofAdmin(words);
+        return InProcessCommand.run(settings(exchange, arguments), exitCode, arguments);
+    }
+
+    /** Likewise, for a command that may fail. */
+    static String attempt(final RunningExchange exchange, final String... words) {
+        final String[] arguments = ofAdmin(words);
+        return InProcessCommand.attempt(settings(exchange, arguments), arguments)
+                .output();
+    }
+
+    private static String[] ofAdmin(final String... words) {
+        return Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
+    }
+
+    private static SettingSource settings(final RunningExchange exchange, final String... arguments) {
         final Map<String, String> settings =
                 Map.of("DATA_DIR", exchange.dataFolder().toString());
-        return InProcessCommand.run(RunningSettings.add(SettingSource.load(settings, arguments)), exitCode, arguments);
+        return RunningSettings.add(SettingSource.load(settings, arguments));
     }
 
     /** Creates a market with the rules of another, and returns once the gateway serves its book. */

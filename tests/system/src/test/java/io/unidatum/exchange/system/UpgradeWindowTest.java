@@ -65,7 +65,7 @@ class UpgradeWindowTest {
         final Map<String, String> settings = Map.of("PATH", folder + ":" + System.getenv("PATH"));
 
         assertThat(refusalOf(settings, DEPLOY.resolve("exchange").toString(), action))
-                .contains("matching-engine is too old", "upgrade to 0.4.0 first");
+                .contains("matching-engine is too old", "upgrade to 0.6.0 first");
         assertThat(folder.resolve("docker.log")).doesNotExist();
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 /** Runs short forms of the drills that a release must pass, one after the other, and prints one table. */
 final class ReleaseDrill {
     /** The commit of the last release. The script {@code .ci/public-api} reads it from this line. */
-    private static final String LAST_RELEASE = "86723148a";
+    private static final String LAST_RELEASE = "1f3bc3887";
 
     static final List<String> SETTINGS = List.of(
             "PARTS   drills to run, separated by commas; default: all",

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 
@@ -18,6 +19,9 @@ final class SearchIndex {
 
     /** The same holds for this group. Its readers can search the repository, and every visitor loads the index. */
     private static final String CONTRIBUTORS = "Contributors";
+
+    /** The languages of sample programs and messages. They are not indexed, because the text names what they show. */
+    private static final Set<String> SAMPLES = Set.of("fix", "java", "json", "python", "sbe", "typescript", "webhook");
 
     private SearchIndex() {}
 
@@ -37,12 +41,16 @@ final class SearchIndex {
                     section.put("title", Headings.textOf(node));
                     section.put("text", "");
                     sections.add(section);
-                } else if (!headingsOnly.contains(page.name())) {
+                } else if (!headingsOnly.contains(page.name()) && !isSample(node)) {
                     final String text = Headings.textOf(node).replaceAll("\\s+", " ");
                     sections.get(sections.size() - 1).merge("text", text, (before, more) -> before + " " + more);
                 }
             }
         }
         return new ObjectMapper().writeValueAsBytes(sections);
+    }
+
+    private static boolean isSample(final Node node) {
+        return node instanceof FencedCodeBlock block && SAMPLES.contains(block.getInfo());
     }
 }

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 public final class Brand {
     private static final int MAX_LOGO_BYTES = 100_000;
 
-    @Setting(name = "BRAND_NAME", allowed = "a name of up to 40 characters", text = "Name of the exchange on its pages")
+    @Setting(
+            name = "BRAND_NAME",
+            allowed = "a name of up to 40 characters",
+            text = "Name of the exchange on its pages, in e-mail and in authenticator apps")
     public Name name = new Name("Exchange");
 
     @Setting(name = "BRAND_LOGO_FILE", text = "Logo and icon of the pages: a square .svg or .png file of up to 100 kB")

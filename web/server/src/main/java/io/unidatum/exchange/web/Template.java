@@ -2,7 +2,6 @@ package io.unidatum.exchange.web;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,12 +23,25 @@ final class Template {
                             case "links" -> brand.links == null ? "" : links(brand.links);
                             case "language" -> language;
                             case "direction" -> Texts.direction(language);
-                            case "texts" ->
-                                new JsonObject(new LinkedHashMap<>(texts))
-                                        .encode()
-                                        .replace("<", "\\u003c");
+                            case "texts" -> byHash(texts).encode().replace("<", "\\u003c");
                             default -> escaped(texts.getOrDefault(placeholder.group(1), placeholder.group(1)));
                         }));
+    }
+
+    /**
+     * Keys each translation by the hash of its English text, which {@code texts.js} computes too. The scripts already
+     * contain the English texts, and a second copy would delay the first paint.
+     */
+    private static JsonObject byHash(final Map<String, String> texts) {
+        final JsonObject json = new JsonObject();
+        texts.forEach((english, translated) -> {
+            final String key = Integer.toString(english.hashCode());
+            if (json.containsKey(key)) {
+                throw new IllegalStateException("another text has the same hash, so reword this one: " + english);
+            }
+            json.put(key, translated);
+        });
+        return json;
     }
 
     /** Builds the web app manifest. Its URLs are relative to its location, two levels below the page. */

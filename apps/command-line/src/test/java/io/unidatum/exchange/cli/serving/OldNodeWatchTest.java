@@ -39,20 +39,20 @@ class OldNodeWatchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 5, 8, 10})
+    @ValueSource(ints = {3, 5, 8, 10, 11, 12})
     void shouldNotStartBesideOneNodeThatIsTooOld(final int knownVersion) {
-        knows(0, 12);
+        knows(0, 14);
         knows(2, knownVersion);
 
         assertThat(watch.reasonNotToStart().orElseThrow())
-                .contains(members.get(2).status(), "Stop every process", "upgrade to 0.4.0 first");
+                .contains(members.get(2).status(), "Stop every process", "upgrade to 0.6.0 first");
     }
 
     @Test
     void shouldStartBesideRecentNodesWhoseDataIsOld() {
-        knows(0, 11);
-        knows(1, 11);
-        knows(2, 12);
+        knows(0, 13);
+        knows(1, 13);
+        knows(2, 14);
 
         assertThat(watch.reasonNotToStart()).isEmpty();
         assertThat(watch.isSettled()).isTrue();
@@ -69,7 +69,7 @@ class OldNodeWatchTest {
 
     @Test
     void shouldGiveWayOnlyToAMajorityOfOldNodesThatStartsLater() {
-        knows(0, 12);
+        knows(0, 14);
         assertThat(watch.reasonNotToStart()).isEmpty();
 
         knows(1, 8);

@@ -5,6 +5,7 @@ import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.cli.operator.admin.ClusterWithdrawal;
 import io.unidatum.exchange.cli.operator.admin.Payability;
 import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
+import io.unidatum.exchange.cli.operator.admin.WithdrawalStanding;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.AccountView;
@@ -26,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Builds the JSON views of markets, accounts and withdrawals for the operators' page. Stateless. */
@@ -218,14 +218,14 @@ final class AdminViews {
                 StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS).limitedTo(MAX_ROWS);
         final List<ClusterWithdrawal> open = runner.read(
                 state -> ClusterWithdrawal.of(state.read(query)).limit(MAX_ROWS).toList());
-        final Map<Long, Set<PaymentObstacle>> obstacles = new Payability(runner::database).obstacles(open);
+        final Map<Long, WithdrawalStanding> standings = new Payability(runner::database).standings(open);
         return open.stream()
-                .map(each -> withdrawal(each, obstacles.get(each.id()), withNames))
+                .map(each -> withdrawal(each, standings.get(each.id()), withNames))
                 .toList();
     }
 
     private static Map<String, Object> withdrawal(
-            final ClusterWithdrawal open, final Set<PaymentObstacle> obstacles, final boolean withName) {
+            final ClusterWithdrawal open, final WithdrawalStanding standing, final boolean withName) {
         final WithdrawalView withdrawal = open.terms();
         final Map<String, Object> row = new LinkedHashMap<>();
         row.put("id", Long.toString(withdrawal.withdrawalId()));
@@ -236,8 +236,11 @@ final class AdminViews {
         row.put("address", withdrawal.address());
         row.put("beneficiary", withName ? withdrawal.beneficiary() : "");
         row.put("requested", TimeUnit.NANOSECONDS.toMillis(withdrawal.requestedTime()));
-        row.put("payable", obstacles.isEmpty());
-        row.put("obstacles", obstacles.stream().map(PaymentObstacle::text).toList());
+        row.put("payable", standing.isPayable());
+        row.put("ending", word(standing.ending()));
+        row.put(
+                "obstacles",
+                standing.obstacles().stream().map(PaymentObstacle::text).toList());
         return row;
     }
 

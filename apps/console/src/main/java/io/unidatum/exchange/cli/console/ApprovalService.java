@@ -11,6 +11,10 @@ import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Previews, approves and executes operator actions, and records them in the audit log.
@@ -19,17 +23,22 @@ import java.util.Map;
  * run is repeated on approval, and the request is rejected if its effect has changed in the meantime. Thread safe.
  */
 final class ApprovalService {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ApprovalService.class);
     private static final int MAX_REASON_LENGTH = 300;
     private static final int MAX_JOURNAL_REASON_LENGTH = 64;
 
     /** The form value with which an operator confirms the effect's line that calls a withdrawal not payable. */
     private static final String CONFIRMED = "confirmed";
 
+    /** The actions that keep their reason in PostgreSQL, where the customer sees it. */
+    private static final Set<String> EXPLAINED_TO_CUSTOMERS = Set.of("checks", "end-withdrawal");
+
     private final Object movementLock = new Object();
     private final ConsoleActions actions;
     private final AuditLog audit;
     private final FourEyesRule fourEyes;
     private final PendingApprovals waiting;
+    private boolean areWaitingAnnounced;
 
     ApprovalService(
             final ConsoleActions actions,
@@ -112,9 +121,32 @@ final class ApprovalService {
                 : new Outcome(null, await(person, wish, shown));
     }
 
-    private long await(final String person, final ActionRequest wish, final Preview shown) {
+    private synchronized long await(final String person, final ActionRequest wish, final Preview shown) {
+        actions.awaitApproval(wish.action(), values(person, wish), person);
         audit.note(person, "asked for approval: " + shown.command());
         return waiting.add(person, Role.of(wish.action()), wish, shown);
+    }
+
+    /** Tells the waiting actions once more that they wait, since PostgreSQL may have been upgraded or restored. */
+    synchronized void announceWaiting() {
+        if (areWaitingAnnounced) {
+            return;
+        }
+        try {
+            waiting.all().stream().filter(ApprovalService::endsWithdrawal).forEach(this::announce);
+            areWaitingAnnounced = true;
+        } catch (final UserError ex) {
+            // Nothing is payable while PostgreSQL cannot be used, and the next call tries again.
+            LOGGER.warn("event=approvals_not_announced reason=\"{}\"", ex.getMessage());
+        }
+    }
+
+    private void announce(final PendingApprovals.Request request) {
+        actions.awaitApproval(request.wish().action(), values(request.person(), request.wish()), request.person());
+    }
+
+    private static boolean endsWithdrawal(final PendingApprovals.Request request) {
+        return request.wish().action().equals("end-withdrawal");
     }
 
     List<PendingApprovals.Request> waiting() {
@@ -128,24 +160,42 @@ final class ApprovalService {
             throw new RequestRefusal(403, "SECOND_PERSON", "another person must approve your request");
         }
         final AdminRunner.Plan plan = plan(request.person(), request.wish());
-        waiting.take(id);
         // Requests stored by earlier versions hold the outcome text instead of the effect text.
-        if (!List.of(plan.effect(), plan.outcome()).contains(request.shown().effect())) {
+        final boolean hasChanged =
+                !List.of(plan.effect(), plan.outcome()).contains(request.shown().effect());
+        // A report of a payment lasts until its request is rejected, so that request must stay.
+        if (!hasChanged || !endsWithdrawal(request)) {
+            waiting.take(id);
+        }
+        if (hasChanged) {
             throw new UserError("its effect has changed: " + plan.effect() + ". Request it again");
         }
         return new Outcome(execute(request.person(), person.name(), request.wish(), plan), null);
     }
 
     /** Rejects a pending request. Its author and any operator who could approve it may do so. */
-    void refuse(final ConsoleUser person, final long id) {
+    synchronized void refuse(final ConsoleUser person, final long id) {
         final PendingApprovals.Request request = waiting.find(id);
         if (!request.person().equals(person.name())) {
             require(person, request.role());
         }
         waiting.take(id);
+        // A second click may have left a twin of the request, which still waits.
+        if (endsWithdrawal(request) && waiting.all().stream().noneMatch(other -> isSamePayment(request, other))) {
+            actions.refuseApproval(request.wish().action(), values(request.person(), request.wish()));
+        }
         audit.note(
                 person.name(),
                 "rejected " + request.person() + "'s " + request.shown().command());
+    }
+
+    private static boolean isSamePayment(final PendingApprovals.Request one, final PendingApprovals.Request other) {
+        return endsWithdrawal(other)
+                && Stream.of("ID", "--completed").allMatch(field -> one.wish()
+                        .values()
+                        .getOrDefault(field, "")
+                        .strip()
+                        .equals(other.wish().values().getOrDefault(field, "").strip()));
     }
 
     private AdminRunner.Plan plan(final String person, final ActionRequest wish) {
@@ -197,9 +247,13 @@ final class ApprovalService {
         }
     }
 
-    /** Adds the operator's name and reason, truncated to fit the journal. The audit log keeps the full reason. */
+    /** Adds the reason. For the journal, it gets the operator's name and is truncated; the audit log keeps it whole. */
     private static Map<String, String> values(final String person, final ActionRequest wish) {
         final Map<String, String> values = new HashMap<>(wish.values());
+        if (EXPLAINED_TO_CUSTOMERS.contains(wish.action())) {
+            values.put(ActionForm.REASON, wish.reason().replaceAll("\\p{Cc}+", " "));
+            return values;
+        }
         final String plain = Normalizer.normalize(person + ": " + wish.reason(), Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .replaceAll("[^ -~]", "?");

@@ -68,6 +68,18 @@ final class ConsoleActions {
         return name(values) + " is invited: hand over this link in person or encrypted\n#invitation=" + token;
     }
 
+    void awaitApproval(final String action, final Map<String, String> values, final String by) {
+        if (!action.equals(INVITE)) {
+            runner.awaitApproval(action, values, by);
+        }
+    }
+
+    void refuseApproval(final String action, final Map<String, String> values) {
+        if (!action.equals(INVITE)) {
+            runner.refuseApproval(action, values);
+        }
+    }
+
     private static String name(final Map<String, String> values) {
         return ConsoleUser.checkName(values.getOrDefault(NAME, "").strip());
     }

@@ -80,9 +80,10 @@ final class ConsoleRoutes {
         routes.put("POST /api/account/note", customers::addNote);
         routes.put("POST /api/account/name", customers::setName);
         routes.put("GET /api/checks", customers::checks);
-        routes.put(
-                "GET /api/withdrawals",
-                call -> AdminViews.withdrawals(runner, call.person().seesCustomers()));
+        routes.put("GET /api/withdrawals", call -> {
+            approvals.announceWaiting();
+            return AdminViews.withdrawals(runner, call.person().seesCustomers());
+        });
         routes.put(
                 "GET /api/deposit-instructions",
                 call -> queries.query(call.person(), List.of("deposit-instructions"), Map.of()));

@@ -5,6 +5,7 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
+import io.unidatum.exchange.runtime.bank.Iban;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,13 +95,32 @@ final class CustomerService {
                 person,
                 searches,
                 Map.of(
-                        "text", text,
-                        "number", number,
-                        "hash", AdminRunner.transactionId(text),
-                        "ids", "{" + String.join(",", AdminRunner.paymentIds(text)) + "}",
-                        "quoted", quoted,
-                        "words", words,
-                        "email", SupportRequests.keyOf(text)));
+                        "text",
+                        text,
+                        "address",
+                        asAddress(text),
+                        "number",
+                        number,
+                        "hash",
+                        AdminRunner.transactionId(text),
+                        "ids",
+                        "{" + String.join(",", AdminRunner.paymentIds(text)) + "}",
+                        "quoted",
+                        quoted,
+                        "words",
+                        words,
+                        "email",
+                        SupportRequests.keyOf(text)));
+    }
+
+    /** Returns the form in which a withdrawal stores an address that is typed in this way. */
+    private static String asAddress(final String text) {
+        try {
+            return Iban.normalise(text, true);
+        } catch (final IllegalArgumentException ex) {
+            // What looks like a mistyped IBAN may still be a reference, or the address of an old withdrawal.
+            return text.replaceAll("\\s", "");
+        }
     }
 
     /** Returns the account's current state in the cluster. */

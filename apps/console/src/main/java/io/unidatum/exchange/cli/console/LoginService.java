@@ -22,17 +22,20 @@ final class LoginService {
     private final Map<String, Long> lastSteps = new HashMap<>();
 
     private final PeopleFile people;
+    private final String issuer;
     private final Passwords passwords;
     private final Ed25519Key key;
     private final boolean isDevelopment;
     private final InstantSource clock;
 
     LoginService(
+            final String brandName,
             final PeopleFile people,
             final Passwords passwords,
             final Ed25519Key key,
             final boolean isDevelopment,
             final InstantSource clock) {
+        issuer = brandName + " operators";
         this.people = people;
         this.passwords = passwords;
         this.key = key;
@@ -64,7 +67,7 @@ final class LoginService {
                 "name", invitation.name(),
                 "roles", invitation.roles(),
                 "secret", secret,
-                "uri", OneTimeCodes.uri("Exchange-operators", invitation.name(), secret),
+                "uri", OneTimeCodes.uri(issuer, invitation.name(), secret),
                 "development", isDevelopment);
     }
 

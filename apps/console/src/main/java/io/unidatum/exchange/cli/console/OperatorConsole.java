@@ -36,7 +36,8 @@ final class OperatorConsole implements AutoCloseable {
         try {
             final PeopleService people = new PeopleService(
                     file,
-                    new LoginService(file, passwords, exchange.key, rules.isDevelopment, clock),
+                    new LoginService(
+                            address.brand.name.text(), file, passwords, exchange.key, rules.isDevelopment, clock),
                     new LoginSessions(clock),
                     audit,
                     clock);

@@ -16,7 +16,8 @@ ORDER BY 2, 1;
   WHERE lower(address) = lower(:text))
 UNION (SELECT account_id, 'deposit address', NULL FROM network_addresses WHERE lower(address) = lower(:text))
 UNION (SELECT account_id, 'withdrawal address', max(withdrawal_id) FROM (
-  SELECT * FROM withdrawals WHERE lower(left(address, 42)) = lower(left(:text, 42)) LIMIT 10000) paid GROUP BY 1)
+  SELECT * FROM withdrawals WHERE lower(left(address, 42)) = lower(left(:address, 42)) LIMIT 10000) paid
+  GROUP BY 1)
 UNION (SELECT account_id, 'deposit reference', NULL FROM accounts WHERE account_id = :quoted)
 UNION (SELECT account_id, 'deposit', NULL FROM deposits
   WHERE deposit_id = ANY (ARRAY(SELECT decode(unnest(:ids::text[]), 'hex'))))

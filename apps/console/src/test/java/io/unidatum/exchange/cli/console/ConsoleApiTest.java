@@ -120,10 +120,11 @@ class ConsoleApiTest {
         exchange.trade(List.of(
                 requestWithdrawal(1001, USD, 20 * ONE, "DE03"), requestWithdrawal(1001, USD, 20 * ONE, "DE03")));
         final long id = exchange.number("SELECT max(withdrawal_id) FROM withdrawals");
-        exchange.execute("INSERT INTO withdrawal_checks VALUES (%d, 'accepted', '', 'checks')".formatted(id - 1));
+        exchange.decide(id - 1, "accepted");
 
         for (final String request : List.of(failure.formatted(id), payment.formatted(id - 1))) {
-            assertThat(tom.post("actions/perform", request).text("result")).contains("(sequence ");
+            assertThat(tom.post("actions/perform", request).text("result"))
+                    .containsPattern("has failed;|is completed,");
             assertThat(tom.post("actions/perform", request).text("result")).endsWith("Nothing is changed");
         }
         assertThat(exchange.number("SELECT max(withdrawal_id) FROM withdrawals WHERE reason = 'wrong IBAN'"))
@@ -137,18 +138,81 @@ class ConsoleApiTest {
         final String payment = "'ID': '" + id + "', '--completed': 'wire-4'";
 
         assertThat(una.get("withdrawals")).anySatisfy(row -> assertThat(row.toString())
-                .contains("\"id\":\"" + id + "\"", "\"payable\":false,\"obstacles\":[\"the check is waiting\"]"));
+                .contains(
+                        "\"id\":\"" + id + "\"",
+                        "\"payable\":false,\"ending\":\"never-payable\",\"obstacles\":[\"the check is waiting\"]"));
         assertThat(una.perform("end-withdrawal", payment).errorCode()).isEqualTo("CONFIRMATION_NEEDED");
 
-        exchange.execute("UPDATE withdrawal_checks SET state = 'refused' WHERE withdrawal_id = " + id);
+        exchange.execute("INSERT INTO held_items (kind, item, reason, detail) VALUES ('withdrawal', '%d', '', '')"
+                .formatted(id));
+        final String obstacles = "Not payable: the payment is a held item; the check is waiting";
         assertThat(una.perform("end-withdrawal", payment + ", 'confirmed': 'Not payable: the check is waiting'")
                         .errorCode())
                 .isEqualTo("CONFIRMATION_NEEDED");
-        assertThat(una.perform("end-withdrawal", payment + ", 'confirmed': 'Not payable: the check was refused'")
+        assertThat(una.perform("end-withdrawal", payment + ", 'confirmed': '" + obstacles + "'")
                         .text("result"))
                 .contains("is completed");
         assertThat(una.get("audit").toString())
-                .contains("confirmed the payment of withdrawal " + id + ". Not payable: the check was refused");
+                .contains("confirmed the payment of withdrawal " + id + ". " + obstacles);
+    }
+
+    @Test
+    @Slow
+    void shouldNeitherOfferNorRefundAWithdrawalWhosePaymentAwaitsApproval() throws Exception {
+        final Operator ava = Operator.enrol("ava", Role.TREASURY);
+        final long id = withdraw(500, "accepted");
+        final long other = withdraw(500, "accepted");
+        final String payment = "'ID': '%d', '--completed': 'wire-6'";
+        final String first =
+                ava.perform("end-withdrawal", payment.formatted(id)).text("waiting");
+
+        assertThat(listed(ava, id)).contains("\"payable\":false", "it has been marked as paid");
+        assertThat(ava.perform("end-withdrawal", "'ID': '" + id + "', '--failed': 'true', '--unpaid': 'true'")
+                        .error())
+                .contains("has been marked as paid");
+        assertThat(ava.perform("end-withdrawal", payment.formatted(other)).error())
+                .contains("withdrawal " + id + " is already marked as paid by the reference");
+
+        ava.post("actions/refuse", "{\"id\": " + first + "}");
+        assertThat(listed(ava, id)).contains("\"payable\":true", "may-be-paid");
+
+        final String second =
+                ava.perform("end-withdrawal", payment.formatted(id)).text("waiting");
+        assertThat(Operator.enrol("bo", Role.TREASURY)
+                        .post("actions/approve", "{\"id\": " + second + "}")
+                        .text("result"))
+                .contains("is completed");
+    }
+
+    @Test
+    @Slow
+    void shouldStopAWithdrawalWhoseRefundAwaitsApproval() throws Exception {
+        final Operator cy = Operator.enrol("cy", Role.TREASURY);
+        final long id = withdraw(500, "accepted");
+        final String request = cy.perform(
+                        "end-withdrawal", "'ID': '" + id + "', '--failed': 'true', '--unpaid': 'true'")
+                .text("waiting");
+
+        assertThat(listed(cy, id)).contains("\"payable\":false", "it has been cancelled or refused");
+        assertThat(Operator.enrol("di", Role.TREASURY)
+                        .post("actions/approve", "{\"id\": " + request + "}")
+                        .text("result"))
+                .contains("has failed");
+    }
+
+    @Test
+    @Slow
+    void shouldGiveTheCustomerTheWholeReasonOfARefusal() throws Exception {
+        final long id = withdraw(20, "waiting");
+        final String reason =
+                "Имя получателя не совпадает с владельцем счёта. ".repeat(6).strip();
+
+        Operator.enrol("eli", Role.TREASURY).post("actions/perform", """
+                {"action": "checks", "values": {"WHAT": "withdrawal", "WHICH": "%d", "--refuse": "true"},
+                 "reason": "%s"}""".formatted(id, reason));
+
+        await().until(() ->
+                exchange.number("SELECT max(withdrawal_id) FROM withdrawals WHERE reason = '" + reason + "'") == id);
     }
 
     @Test
@@ -164,7 +228,11 @@ class ConsoleApiTest {
                         .post("actions/approve", "{\"id\": " + request + "}")
                         .body()
                         .toString())
-                .contains("its effect has changed", "Not payable: the check was refused");
+                .contains("its effect has changed", "Not payable: it has been cancelled or refused");
+
+        final Operator xia = Operator.enrol("xia", Role.TREASURY);
+        xia.post("actions/refuse", "{\"id\": " + request + "}");
+        assertThat(listed(xia, id)).doesNotContain("it has been marked as paid");
     }
 
     @Test
@@ -251,8 +319,17 @@ class ConsoleApiTest {
     private static long withdraw(final long dollars, final String check) throws SQLException {
         exchange.trade(List.of(requestWithdrawal(1001, USD, dollars * ONE, "DE03")));
         final long id = exchange.number("SELECT max(withdrawal_id) FROM withdrawals");
-        exchange.execute("INSERT INTO withdrawal_checks VALUES (%d, '%s', '', 'checks')".formatted(id, check));
+        exchange.decide(id, check);
         return id;
+    }
+
+    private static String listed(final Operator operator, final long withdrawal) throws Exception {
+        return operator.get("withdrawals")
+                .valueStream()
+                .filter(row -> row.path("id").asLong() == withdrawal)
+                .findFirst()
+                .orElseThrow()
+                .toString();
     }
 
     private static String dollarsOf(final JsonNode account) {

@@ -85,6 +85,8 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
                         "Deposit address",
                         "de02120300000000202051",
                         "Withdrawal address",
+                        "de02 1203 0000 0000 2020 51",
+                        "Withdrawal address",
                         "cd".repeat(32),
                         "Deposit")
                 .forEach((text, match) -> {
@@ -117,9 +119,11 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
                 .doesNotContainIgnoringCase("zoe", "müller", "Called", "Firefox");
 
         exchange.execute("DELETE FROM people.person WHERE account = 1001");
-        assertThat(exchange.number("SELECT (SELECT count(*) FROM desk.notes) + (SELECT count(*) FROM desk.names)"))
-                .as("erased with their customer")
-                .isZero();
+        for (final String table : List.of("desk.notes", "desk.names")) {
+            assertThat(exchange.number("SELECT count(*) FROM " + table + " WHERE account_id = 1001"))
+                    .as("erased with their customer")
+                    .isZero();
+        }
     }
 
     @Test
@@ -164,7 +168,7 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
         exchange.trade(List.of(limitOrder(1003, 1, Side.SELL, 200 * ONE, ONE)));
         visit("accounts");
         choose("account-1003", "block");
-        confirm("runaway quoting", "blocked and 1 orders are cancelled");
+        confirm("runaway quoting", "blocked and 1 order is cancelled");
         awaitRow("1003 – Blocked 0 0");
         choose("account-1003", "unblock");
         confirm("cleared by phone", "Account 1003 is changed");
@@ -175,10 +179,8 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
         choose("account-1003", "change-terms");
         browser.choose("#field-status", "blocked");
         review("under review");
-        browser.awaitText("dialog .details", "1 order stays open and can still trade");
+        browser.awaitText("dialog .details", "Its open orders are cancelled");
         carryOut("Account 1003 is changed: blocked");
-        browser.click("#still-trading #cancel-them");
-        confirm("under review", "1 orders are cancelled");
         choose("account-1003", "unblock");
         confirm("cleared by phone", "Account 1003 is changed: active");
     }

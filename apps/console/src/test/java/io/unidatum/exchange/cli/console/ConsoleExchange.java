@@ -51,7 +51,7 @@ final class ConsoleExchange implements AutoCloseable {
         exchange = new ExchangeBuilder()
                 .fundedAccounts(accounts)
                 .then(started -> started.commit(TestCommands.withdrawalRules(ExchangeTestCluster.USD, ONE, ONE)))
-                .ledger(database::configureLedger)
+                .ledgerWithChecks(database::configureLedger)
                 .launch();
         cluster = exchange.cluster();
         desk = exchange.add(() -> startConsole(folder));
@@ -94,6 +94,12 @@ final class ConsoleExchange implements AutoCloseable {
                         "http://127.0.0.1:" + prometheus.getAddress().getPort()),
                 new OperatorConsole.Rules(Map.of("USD", 100 * ONE), false),
                 new Passwords(64));
+    }
+
+    /** Decides a withdrawal's check, as the operator's program would. */
+    void decide(final long withdrawal, final String state) throws SQLException {
+        execute("INSERT INTO withdrawal_checks VALUES (%d, '%s', '', 'checks')".formatted(withdrawal, state)
+                + " ON CONFLICT (withdrawal_id) DO UPDATE SET state = excluded.state");
     }
 
     void block(final long account) {

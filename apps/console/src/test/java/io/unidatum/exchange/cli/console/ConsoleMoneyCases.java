@@ -89,10 +89,8 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                 requestWithdrawal(1005, USD, 39 * ONE, "DE03"),
                 requestWithdrawal(1005, USD, 500 * ONE, "DE03")));
         final long first = exchange.number("SELECT min(withdrawal_id) FROM withdrawals WHERE account_id = 1005");
-        // The ledger adapter and the accounts service write these rows when the screening program does not respond.
+        // The accounts service writes these rows when the screening program does not respond.
         exchange.execute("""
-                INSERT INTO withdrawal_checks
-                SELECT withdrawal_id, 'waiting', '', 'checks' FROM withdrawals WHERE account_id = 1005;
                 INSERT INTO people.person (email, email_key)
                 SELECT e, e FROM unnest(ARRAY['hal@example.com', 'ida@example.com']) e;
                 INSERT INTO people.customer_check
@@ -105,7 +103,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         decide("#refuse-customer-idaexamplecom", "The customer ida@example.com is refused");
 
         // A withdrawal that an operator accepts and then pays manually counts only once.
-        decide("#accept-withdrawal-" + first, "The withdrawal " + first + " is accepted");
+        decide("#accept-withdrawal-" + first, "The withdrawal " + first + " of 59 USD of account 1005 is accepted");
         browser.click("#to-money");
         choose("withdrawal-" + first, "mark-as-paid");
         browser.type("#field-completed", "wire-2");
@@ -117,11 +115,17 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.click("#to-overview");
         decide("#accept-withdrawal-" + (first + 1), "is accepted");
         browser.click("#accept-withdrawal-" + (first + 2));
-        confirm("checked", "waiting for a second person");
+        final String large = "withdrawal " + (first + 2) + " of 500 USD of account 1005";
+        review("checked");
+        assertThat(browser.text("dialog")).contains("Accept the " + large);
+        carryOut("waiting for a second person");
 
         visit("overview");
+        browser.awaitText(".waiting", "Accept the " + large);
         approve("gil, ");
-        browser.awaitText("#notices", "The withdrawal " + (first + 2) + " is accepted");
+        browser.awaitText("#notices", "The " + large + " is accepted");
+        visit("audit");
+        browser.awaitText("#view", "The " + large + " is accepted");
         browser.click("#to-money");
         awaitRow("withdrawal " + (first + 2) + " Accepted gil 500.00 USD of account 1005");
         Awaitility.await()
@@ -136,13 +140,14 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         exchange.trade(List.of(
                 requestWithdrawal(1009, USD, 11 * ONE, "DE03"), requestWithdrawal(1009, USD, 12 * ONE, "DE03")));
         final long first = exchange.number("SELECT min(withdrawal_id) FROM withdrawals WHERE account_id = 1009");
-        exchange.execute("INSERT INTO withdrawal_checks VALUES (%d, 'accepted', '', 'checks')".formatted(first));
+        exchange.decide(first, "accepted");
+        exchange.decide(first + 1, "waiting");
         enter("kai", Role.TREASURY);
         browser.click("#to-money");
 
         browser.awaitText("#payable", "11.00 USD");
-        assertThat(browser.text("#payable")).doesNotContain("12.00 USD");
-        assertThat(browser.text("#unpayable")).contains("12.00 USD", "The check has not been made yet");
+        assertThat(browser.text("#payable")).contains("May have been paid").doesNotContain("12.00 USD");
+        assertThat(browser.text("#unpayable")).contains("12.00 USD", "The check is waiting");
         assertThat(browser.findings("#view")).isEmpty();
         browser.saveScreenshot("withdrawals");
 

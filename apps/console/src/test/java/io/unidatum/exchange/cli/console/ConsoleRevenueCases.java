@@ -51,11 +51,14 @@ abstract class ConsoleRevenueCases extends ConsoleCases {
         browser.click("#show-period");
         browser.awaitText("#view", "Nothing was traded or withdrawn in this period");
 
+        exchange.execute("INSERT INTO desk.names VALUES (1007, 'Example Ltd', '')");
         browser.click("#collect-trading-btc");
         browser.type("#field-account", "1007");
         browser.type("#field-id", "December");
+        browser.click("#field-new-account");
         review("monthly");
-        assertThat(browser.text("dialog")).contains("Move 0.003 BTC of trading fees to account 1007", "it moves BTC");
+        assertThat(browser.text("dialog"))
+                .contains("Move 0.003 BTC of trading fees to account 1007", "Pay to: Example Ltd", "it moves BTC");
         carryOut("waiting for a second person");
 
         tradeOneBitcoin();

@@ -39,6 +39,13 @@ class LoginServiceTest {
     }
 
     @Test
+    void shouldNameTheExchangeInTheAuthenticator() {
+        assertThat((String) logins(false).previewInvitation(invite("ana")).get("uri"))
+                .startsWith("otpauth://totp/Harbour%20A%26B%20operators:ana?")
+                .endsWith("&issuer=Harbour%20A%26B%20operators");
+    }
+
+    @Test
     void shouldAcceptAnInvitationOnlyOnceUnexpiredAndUnaltered() {
         final String token = invite("ana");
         final LoginService logins = logins(false);
@@ -105,6 +112,11 @@ class LoginServiceTest {
 
     private LoginService logins(final boolean isDevelopment) {
         return new LoginService(
-                new PeopleFile(folder.resolve("people.json")), new Passwords(64), key, isDevelopment, () -> now);
+                "Harbour: A&B",
+                new PeopleFile(folder.resolve("people.json")),
+                new Passwords(64),
+                key,
+                isDevelopment,
+                () -> now);
     }
 }

@@ -8,6 +8,7 @@ import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
+import io.unidatum.exchange.web.Brand;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,6 +21,9 @@ public final class AccountsCommand extends InstanceCommand implements ProcessCom
 
     @Mixin
     private final ComponentSettings<AccountsContext> accounts = new ComponentSettings<>(new AccountsContext());
+
+    @Mixin
+    private final ComponentSettings<Brand> brand = new ComponentSettings<>(new Brand());
 
     @Mixin
     private CheckSettings checks;
@@ -42,6 +46,7 @@ public final class AccountsCommand extends InstanceCommand implements ProcessCom
         ctx.key = KeyFile.load(data.resolve(accounts.get().keyFile), "ACCOUNTS_KEY_FILE");
         network.fill(ctx, cluster, data, instance.name("accounts"));
         ctx.database = postgres.primaryConnections(data, "exchange-accounts");
+        ctx.brandName = brand.get().name.text();
         ctx.checks = checks.checks(data);
         return ctx;
     }

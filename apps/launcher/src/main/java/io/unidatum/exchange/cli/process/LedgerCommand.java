@@ -155,7 +155,6 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
     private Funds funds() {
         final FundsContext ctx = ledger.funds;
         ctx.seedFile = data.resolve(ledger.custodySeedFile);
-        ctx.checks = checks.checks(data);
         return new Funds(ctx);
     }
 

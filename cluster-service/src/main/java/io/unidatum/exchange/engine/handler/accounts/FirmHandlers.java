@@ -102,13 +102,19 @@ public final class FirmHandlers {
                 || state.accounts.isBlockedItself(to) && state.refusesTransfersToBlockedAccounts()) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (state.accounts.available(from, asset) < amount) {
+        final long available = state.accounts.available(from, asset);
+        // Trades and fees leave balances with all eight decimals, and an account must be able to give those up.
+        if (state.checksDecimalsOfTransfers()
+                && amount != available
+                && !asset.description().canExpress(amount)) {
+            return RejectReason.TOO_MANY_DECIMALS;
+        }
+        if (available < amount) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
         // Transferring an entire balance does not increase the number of balances, so it skips the capacity check.
         // Funds can therefore always be moved to the master, the only account that can withdraw them.
-        final boolean isWhole =
-                state.accounts.available(from, asset) == amount && state.accounts.held(from, asset) == 0;
+        final boolean isWhole = available == amount && state.accounts.held(from, asset) == 0;
         final RejectReason room = isWhole ? RejectReason.NONE : state.capacity.checkBalance(to, asset);
         if (room != RejectReason.NONE) {
             return room;

@@ -11,7 +11,6 @@ import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.sbe.common.AccountStatus;
-import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -51,10 +50,7 @@ public final class KillSwitchHandler implements CommandHandler {
                     account, state.accounts.isClosed(account) ? AccountStatus.CLOSED : AccountStatus.BLOCKED);
             events.accountChanged(account, reasonText);
         }
-        cancellation.cancel(account, CancelReason.KILL_SWITCH);
-        for (final int subAccount : state.details.subAccounts(account)) {
-            cancellation.cancel(subAccount, CancelReason.KILL_SWITCH);
-        }
+        cancellation.cancelBlocked(account);
         return RejectReason.NONE;
     }
 }

@@ -102,7 +102,7 @@ public final class RequestWithdrawalHandler implements CommandHandler {
                 command.now());
         state.accounts.hold(account, asset, withdrawal.hold());
         outcome.orderId(withdrawal.id());
-        events.requested(withdrawal);
+        events.requested(withdrawal, decoder.maxFee());
         return RejectReason.NONE;
     }
 

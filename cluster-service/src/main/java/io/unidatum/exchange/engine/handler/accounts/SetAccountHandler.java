@@ -7,6 +7,7 @@ import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.matching.MassCancellation;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -20,10 +21,13 @@ public final class SetAccountHandler implements CommandHandler {
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
     private final AccountEvents events;
+    private final MassCancellation cancellation;
 
-    public SetAccountHandler(final ExchangeState state, final AccountEvents events) {
+    public SetAccountHandler(
+            final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
         this.state = state;
         this.events = events;
+        this.cancellation = cancellation;
     }
 
     @Override
@@ -62,6 +66,8 @@ public final class SetAccountHandler implements CommandHandler {
         events.accountChanged(account, reasonText);
         if (status == AccountStatus.ACTIVE) {
             reopenSubAccounts(account);
+        } else if (status == AccountStatus.BLOCKED && state.cancelsOrdersOfBlockedAccounts()) {
+            cancellation.cancelBlocked(account);
         }
         return RejectReason.NONE;
     }

@@ -6,6 +6,7 @@ import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.MarketResumption;
+import io.unidatum.exchange.engine.matching.MassCancellation;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -22,16 +23,19 @@ public final class SetEncodingVersionHandler implements CommandHandler {
     private final JournalFramer framer;
     private final AdminEvents events;
     private final MarketResumption resumption;
+    private final MassCancellation cancellation;
 
     public SetEncodingVersionHandler(
             final ExchangeState state,
             final JournalFramer framer,
             final AdminEvents events,
-            final MarketResumption resumption) {
+            final MarketResumption resumption,
+            final MassCancellation cancellation) {
         this.state = state;
         this.framer = framer;
         this.events = events;
         this.resumption = resumption;
+        this.cancellation = cancellation;
     }
 
     @Override
@@ -42,11 +46,19 @@ public final class SetEncodingVersionHandler implements CommandHandler {
             return RejectReason.UNSUPPORTED_VERSION;
         }
         final ProgressCounter progress = new ProgressCounter(state.onProgress());
+        // The cancels come first, because their events belong to a frame of the old version.
+        if (!state.cancelsOrdersOfBlockedAccounts() && decoder.encodingVersion() >= EncodingVersions.SAFEGUARDS) {
+            cancelOrdersOfBlockedAccounts(progress);
+        }
         if (!state.forgetsOldDeposits() && decoder.encodingVersion() >= EncodingVersions.CAPACITY) {
             state.deposits.resequence(framer.lastSequence() + 1, progress);
         }
         if (!state.hasPublicOrderIds() && decoder.encodingVersion() >= EncodingVersions.GROUPS) {
             state.instruments.sorted().forEach(instrument -> upgradeBook(instrument, progress));
+        }
+        if (!state.hasReferencePrices()) {
+            // Older snapshots have no reference prices, so the nodes may differ in them until now.
+            state.instruments.sorted().forEach(instrument -> instrument.referencePrice(instrument.lastPrice()));
         }
         state.encodingVersion(decoder.encodingVersion());
         if (state.tradesAroundOverdueOrders()) {
@@ -54,6 +66,15 @@ public final class SetEncodingVersionHandler implements CommandHandler {
         }
         events.encodingVersionChanged(decoder.encodingVersion());
         return RejectReason.NONE;
+    }
+
+    private void cancelOrdersOfBlockedAccounts(final ProgressCounter progress) {
+        for (final int account : state.accounts.sorted()) {
+            progress.step();
+            if (state.accounts.isBlockedItself(account)) {
+                cancellation.cancelBlocked(state.barrier.preserveAccount(account));
+            }
+        }
     }
 
     private void reopenIfOnlyExpiring(final Purge purge) {

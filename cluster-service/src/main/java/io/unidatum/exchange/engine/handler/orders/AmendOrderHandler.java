@@ -105,7 +105,7 @@ public final class AmendOrderHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ORDER;
         }
         resolve(order);
-        if (awaitsExecution(order) && !execution.stopLosses().isStopLoss(order)) {
+        if (awaitsExecution(order) && !execution.stopLosses().isLasting(order)) {
             return RejectReason.UNKNOWN_ORDER;
         }
         if (isTied && !isMove(order) || newStopPrice != 0 && !state.hasAdvancedOrders()) {

@@ -100,7 +100,7 @@ public final class NewOcoHandler implements CommandHandler {
                 instrument,
                 OrderType.LIMIT,
                 decoder.limitPrice(),
-                decoder.flags().getRaw() & ~(OrderFlag.REJECT_IF_TRIGGERED | OrderFlag.PERSISTENT),
+                decoder.flags().getRaw() & ~(OrderFlag.REJECT_IF_TRIGGERED | OrderFlag.SHRINKING),
                 command);
         final OrderType stopType = decoder.stopLimitPrice() == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
         final int stopFlags = decoder.flags().getRaw() & ~OrderFlag.POST_ONLY;
@@ -134,7 +134,7 @@ public final class NewOcoHandler implements CommandHandler {
                 OrderKind.of(type, decoder.timeInForce()),
                 instrument.ticks(price),
                 instrument.lots(decoder.quantity()));
-        orders.makeSpecial(order, flags, SelfTrades.ofCommand(decoder.selfTradePreventionRaw(), flags));
+        orders.makeSpecial(order, flags, SelfTrades.ofCommand(decoder.selfTradePreventionRaw(), type, flags, state));
         terms.expireTime(order, OrderDraft.expireTime(decoder.timeInForce(), decoder.expireTime(), command.now()));
         return order;
     }

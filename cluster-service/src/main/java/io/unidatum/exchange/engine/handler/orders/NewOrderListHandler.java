@@ -150,7 +150,7 @@ public final class NewOrderListHandler implements CommandHandler {
                 || entry != NO_ORDER && !(listRules.mayBePending(lead) && listRules.mayBePending(members[size - 1]))) {
             return RejectReason.UNSUPPORTED;
         }
-        if (entry != NO_ORDER && orders.has(entry, OrderFlag.PERSISTENT)) {
+        if (entry != NO_ORDER && orders.has(entry, OrderFlag.SHRINKING)) {
             return RejectReason.UNSUPPORTED;
         }
         RejectReason reason = drafts[0].check(members[0], orders.account(lead), orders.instrument(lead), command);

@@ -10,7 +10,6 @@ import io.unidatum.exchange.engine.command.OrderFields;
 import io.unidatum.exchange.engine.rules.FlagRules;
 import io.unidatum.exchange.engine.rules.MarketAccess;
 import io.unidatum.exchange.engine.rules.NewOrderRules;
-import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.AccountRegistry;
@@ -35,7 +34,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 final class OrderDraft {
     private static final long DAY_NS = 86_400_000_000_000L;
 
-    /** Wraps the order unless it is a plain limit order outside a group, for which the fields suffice. */
     private final NewOrderDecoder decoder = new NewOrderDecoder();
 
     /** The orders that the checks treat as cancelled. */
@@ -51,7 +49,6 @@ final class OrderDraft {
     private final OrderFactory factory;
     private final OrderFields groupEntry;
     private OrderFields fields;
-    private boolean plainLimit;
 
     OrderDraft(final ExchangeState state, final OrderFactory factory) {
         this.state = state;
@@ -69,14 +66,11 @@ final class OrderDraft {
     /** Takes the order of a NewOrder command. */
     void read(final Command command) {
         fields = command.order();
-        plainLimit = fields.isPlainLimit();
-        if (!plainLimit) {
-            decoder.wrap(
-                    command.buffer(),
-                    command.blockOffset(),
-                    command.blockLength(),
-                    command.version(NewOrderDecoder.BLOCK_LENGTH));
-        }
+        decoder.wrap(
+                command.buffer(),
+                command.blockOffset(),
+                command.blockLength(),
+                command.version(NewOrderDecoder.BLOCK_LENGTH));
     }
 
     /** Takes an order of a command's group, which is a NewOrder without its header. */
@@ -84,7 +78,6 @@ final class OrderDraft {
         wrapGroupEntry(decoder, command, index);
         groupEntry.readNewOrder(command.bytes(), decoder.offset(), decoder.actingVersion(), command.account());
         fields = groupEntry;
-        plainLimit = fields.isPlainLimit();
     }
 
     long instrumentId() {
@@ -114,31 +107,26 @@ final class OrderDraft {
      * @param isSized false for an exit that gets its quantity from its entry.
      */
     RejectReason checkForm(final Instrument instrument, final long now, final boolean isSized) {
-        RejectReason reason = plainLimit ? RejectReason.NONE : checkKind();
+        final RejectReason reason = checkKind();
         if (reason != RejectReason.NONE) {
             return reason;
         }
         if (!fields.clientOrderId().isPrintable()) {
             return RejectReason.INVALID_CLIENT_ORDER_ID;
         }
-        if (!plainLimit || !isSized) {
-            return checkTerms(instrument, now, isSized);
-        }
-        reason = OrderRules.checkQuantity(instrument, fields.quantity());
-        return reason == RejectReason.NONE ? OrderRules.checkPrice(instrument, fields.price()) : reason;
+        return checkTerms(instrument, now, isSized);
     }
 
     /** Creates the order from validated fields. The caller must release it if it is rejected. */
     int create(final int account, final Instrument instrument, final long now) {
-        final OrderKind plainKind = fields.isImmediateOrCancel() ? OrderKind.LIMIT_IOC : OrderKind.LIMIT_GTC;
         final int order = factory.create(
                 account,
                 instrument,
                 fields.sideOrdinal(),
-                plainLimit ? plainKind : OrderKind.of(decoder.orderType(), decoder.timeInForce()),
+                OrderKind.of(decoder.orderType(), decoder.timeInForce()),
                 instrument.tick().divideExactly(fields.price()),
                 instrument.lot().divideExactly(fields.quantity()));
-        if (!plainLimit && !NewOrderRules.isPlain(decoder, fields)) {
+        if (!NewOrderRules.isPlain(decoder, fields)) {
             addTerms(order, now);
         }
         return order;
@@ -162,10 +150,10 @@ final class OrderDraft {
         if (reason == RejectReason.NONE) {
             reason = checkRoom(order, account, instrument);
         }
-        if (reason == RejectReason.NONE && !plainLimit && !orders.isLimit(order)) {
+        if (reason == RejectReason.NONE && !orders.isLimit(order)) {
             reason = findPrice(order, command.isTest());
         }
-        if (reason == RejectReason.NONE && !plainLimit && orders.flags(order) != 0) {
+        if (reason == RejectReason.NONE && orders.flags(order) != 0) {
             reason = FlagRules.check(state, order, replaced.bestFor(order));
         }
 
@@ -220,7 +208,8 @@ final class OrderDraft {
         if (!NewOrderRules.areEnumsKnown(decoder, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        return NewOrderRules.isPlain(decoder, fields) || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder)
+        return NewOrderRules.isPlain(decoder, fields)
+                        || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder, state)
                 ? RejectReason.NONE
                 : RejectReason.UNSUPPORTED;
     }
@@ -235,7 +224,8 @@ final class OrderDraft {
 
     private void addTerms(final int order, final long now) {
         final int flags = decoder.flags().getRaw();
-        orders.makeSpecial(order, flags, SelfTrades.ofCommand(decoder.selfTradePreventionRaw(), flags));
+        orders.makeSpecial(
+                order, flags, SelfTrades.ofCommand(decoder.selfTradePreventionRaw(), orders.type(order), flags, state));
         orders.iceberg(order, orders.instrument(order).lots(decoder.displayQuantity()));
         terms.stopTicks(order, orders.instrument(order).ticks(decoder.stopPrice()));
         terms.quoteAmount(order, decoder.quoteAmount());
@@ -251,7 +241,7 @@ final class OrderDraft {
 
     /** Whether the order is below the minimum notional at a price. A price of 0 means unknown, and passes. */
     private boolean isTooSmall(final int order, final Instrument instrument, final long ticks) {
-        return !plainLimit && terms.isByAmount(order)
+        return terms.isByAmount(order)
                 ? terms.quoteAmount(order) < instrument.minNotional()
                 : ticks != 0 && instrument.isTooSmall(ticks, orders.leaves(order));
     }
@@ -269,8 +259,7 @@ final class OrderDraft {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final boolean isOneTooMany = !plainLimit
-                && orders.type(order) == OrderType.TRAILING_STOP
+        final boolean isOneTooMany = orders.type(order) == OrderType.TRAILING_STOP
                 && !instrument.triggers.mayTrailAnother(accounts.master(account))
                 && !replaced.hasTrailingStop();
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;
@@ -282,7 +271,7 @@ final class OrderDraft {
         long from = terms.stopTicks(order);
         if (orders.type(order) == OrderType.MARKET) {
             final PriceLevel best = replaced.bestFor(order);
-            if (best == null) {
+            if (best == null || bound(order, best.price()) != best.price()) {
                 return RejectReason.NO_LIQUIDITY;
             }
             from = best.price();
@@ -306,10 +295,11 @@ final class OrderDraft {
         if (!orders.isMarket(order)) {
             return RejectReason.NONE;
         }
-        final long ticks = ProtectionPrice.ticks(instrument, orders.side(order), from);
-        if (ticks == Money.OVERFLOW) {
+        final long measured = ProtectionPrice.ticks(instrument, orders.side(order), from);
+        if (measured == Money.OVERFLOW) {
             return RejectReason.NOTIONAL_OVERFLOW;
         }
+        final long ticks = orders.isConditional(order) ? measured : bound(order, measured);
         final long lots = terms.isByAmount(order)
                 ? quoteAmount.lots(
                         order, ticks, instrument.lots(instrument.maxOrderQuantity()), state.maxOrdersSearched(), isTest)
@@ -319,5 +309,9 @@ final class OrderDraft {
         }
         orders.reopen(order, ticks, lots);
         return RejectReason.NONE;
+    }
+
+    private long bound(final int order, final long ticks) {
+        return ProtectionPrice.bound(state, orders.instrument(order), orders.side(order), ticks);
     }
 }

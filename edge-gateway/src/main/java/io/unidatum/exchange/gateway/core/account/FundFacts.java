@@ -21,6 +21,9 @@ import java.util.concurrent.CompletableFuture;
 public final class FundFacts {
     private FundFacts() {}
 
+    /** An asset's daily withdrawal limit, which is 0 if there is none. */
+    public record DailyLimit(int assetId, long amount) {}
+
     /** Returns all assets and their withdrawal rules, once the read model has reached a sequence. */
     public static CompletableFuture<ArrayNode> assets(
             final ReadModel readModel, final long minSequence, final Duration wait, final AssetNetworks networks) {
@@ -46,6 +49,29 @@ public final class FundFacts {
                         "INVALID_BENEFICIARY", "this exchange cannot record a beneficiary yet: leave it out");
             }
             return asset.assetId();
+        });
+    }
+
+    public static CompletableFuture<DailyLimit> dailyLimit(
+            final ReadModel readModel, final long account, final Duration wait, final String asset) {
+        return readModel.query(account, 0, wait, view -> {
+            final int assetId = ReadModel.requireAsset(view, asset).assetId();
+            final WithdrawalRulesView rules = view.withdrawalRules(assetId);
+            return new DailyLimit(assetId, rules == null ? 0 : rules.dailyLimit());
+        });
+    }
+
+    /** Fails if the cluster cannot record the cancel of a withdrawal yet. */
+    public static CompletableFuture<Void> requireCancels(
+            final ReadModel readModel, final long account, final Duration wait) {
+        return readModel.query(account, 0, wait, view -> {
+            if (view.encodingVersion() < EncodingVersions.SAFEGUARDS) {
+                throw ApiError.unprocessable(
+                        "UNSUPPORTED",
+                        "cancelling a withdrawal needs encoding version " + EncodingVersions.SAFEGUARDS
+                                + ": ask the operator");
+            }
+            return null;
         });
     }
 

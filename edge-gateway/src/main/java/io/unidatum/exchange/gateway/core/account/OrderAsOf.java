@@ -50,16 +50,17 @@ final class OrderAsOf {
         final Fill fill = step instanceof OrderStep.Filled trade ? fill(trade) : null;
         final OrderSpec spec = latest.spec().toBuilder()
                 .price(price)
-                .stopPrice(stopPrice())
+                .stopPrice(stopPrice(step))
                 .quantity(quantity)
                 .build();
         return new Execution(kind, latest.at(spec, state(step)), fill, step.sequence(), step.timeNs());
     }
 
-    /** A trailing stop moves without events until it fires, and stays there. */
-    private long stopPrice() {
+    /** A trailing stop moves without events until it fires or ends, and stays there. */
+    private long stopPrice(final OrderStep step) {
         final OrderSpec last = latest.spec();
-        return isTriggered && last.type() == OrderType.TRAILING_STOP ? last.stopPrice() : stopPrice;
+        final boolean hasStopped = isTriggered || step instanceof OrderStep.Ended;
+        return hasStopped && last.type() == OrderType.TRAILING_STOP ? last.stopPrice() : stopPrice;
     }
 
     private Kind advance(final OrderStep step) {

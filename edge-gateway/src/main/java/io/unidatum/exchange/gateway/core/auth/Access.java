@@ -15,7 +15,9 @@ public enum Access {
     /** Places or changes orders. */
     TRADE("trade", Caller::mayTrade),
     /** Withdraws funds. */
-    WITHDRAW("withdraw", Caller::mayWithdraw);
+    WITHDRAW("withdraw", Caller::mayWithdraw),
+    /** Cancels a withdrawal, which reduces risk as {@link #CANCEL} does. */
+    CANCEL_WITHDRAWAL("withdraw", Caller::mayWithdraw);
 
     private final String permission;
     private final Predicate<Caller> isGiven;

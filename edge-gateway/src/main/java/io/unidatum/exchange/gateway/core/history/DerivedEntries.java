@@ -110,6 +110,7 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
                         ? new LedgerEntry.Cause("trade_id", row.getString("trade_id"), row.getString("symbol"))
                         : LedgerEntry.Cause.UNKNOWN,
                 0,
+                null,
                 OrderRows.epochNs(row, "traded_at"));
     }
 }

@@ -225,6 +225,17 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
         return funds(account, false, span, AccountTable.WITHDRAWALS);
     }
 
+    @Override
+    public CompletableFuture<Long> withdrawnSince(final long account, final int assetId, final long fromNs) {
+        return queryAccounts(
+                        account,
+                        false,
+                        0,
+                        AccountView::fundsSequence,
+                        accounts -> connection -> WithdrawnAmount.since(connection, account, assetId, fromNs))
+                .thenApply(Result::value);
+    }
+
     private CompletableFuture<Page<FundRow>> funds(
             final long account, final boolean withSubAccounts, final Span span, final AccountTable table) {
         return queryAccounts(

@@ -41,4 +41,7 @@ public interface LedgerHistory {
 
     /** Returns an account's withdrawals, oldest first. The span bounds {@link FundRow#cursor} and the request time. */
     CompletableFuture<Page<FundRow>> withdrawals(long account, Span span);
+
+    /** Returns the sum of an account's withdrawals of an asset since a time, without fees and failed withdrawals. */
+    CompletableFuture<Long> withdrawnSince(long account, int assetId, long fromNs);
 }

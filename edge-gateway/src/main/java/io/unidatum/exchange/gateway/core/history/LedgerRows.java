@@ -25,12 +25,19 @@ public final class LedgerRows {
     private static final LedgerEntry.Kind[] KINDS = LedgerEntry.Kind.values();
     private static final String TRANSFER_CODE = Integer.toString(LedgerEntry.Kind.TRANSFER.ordinal() + 1);
 
-    /** Queries each asset separately, in the form that forces use of the account index; see {@link TradeRows}. */
+    /**
+     * Queries each asset separately, in the form that forces use of the account index; see {@link TradeRows}. Only a
+     * master account gets the names of sub-accounts.
+     */
     private static final String ENTRIES = """
             SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at,
           CASE WHEN e.kind = $transfer THEN (
             SELECT CASE WHEN e.amount < 0 THEN to_account ELSE from_account END
-            FROM transfers WHERE transfer_id = e.sequence) END AS counter_account
+            FROM transfers WHERE transfer_id = e.sequence) END AS counter_account,
+          CASE WHEN e.kind = $transfer THEN (
+            SELECT (SELECT name FROM accounts WHERE master_account = ANY (?)
+              AND account_id = CASE WHEN e.amount < 0 THEN to_account ELSE from_account END)
+            FROM transfers WHERE transfer_id = e.sequence) END AS counter_account_name
             FROM unnest(?) AS owner (id) CROSS JOIN assets a CROSS JOIN LATERAL (
               SELECT * FROM stored_entries
               WHERE account_id = ANY (ARRAY[owner.id]) AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
@@ -42,14 +49,19 @@ public final class LedgerRows {
     private static final String CAUSES = """
             SELECT t.sequence, 'trade_id' AS id_field, t.trade_id::text AS id,
               (SELECT symbol FROM instruments WHERE instrument_id = t.instrument_id), NULL AS reference,
-              NULL AS label
+              NULL AS label, NULL AS address, NULL AS beneficiary, NULL AS network, NULL AS transaction_id
             FROM ($trades) t
             UNION ALL
             SELECT e.sequence, cause.* FROM unnest(?, ?) AS e (account_id, sequence) CROSS JOIN LATERAL (
-              SELECT 'deposit_id', encode(deposit_id, 'hex'), NULL, $reference, $label
-              FROM deposits WHERE account_id = e.account_id AND sequence = e.sequence
+              SELECT 'deposit_id', encode(deposit_id, 'hex'), NULL, $reference, $label, NULL, NULL, arrival.*
+              FROM deposits d LEFT JOIN LATERAL (
+                SELECT network, transaction_id FROM network_deposits WHERE deposit_id = d.deposit_id
+                UNION ALL
+                SELECT 'decoin', tx_id FROM chain_deposits WHERE tx_id = encode(d.deposit_id, 'hex')
+                LIMIT 1) arrival ON true
+              WHERE account_id = e.account_id AND sequence = e.sequence
               UNION ALL
-              SELECT 'withdrawal_id', withdrawal_id::text, NULL, $reference, NULL
+              SELECT 'withdrawal_id', withdrawal_id::text, NULL, $reference, NULL, address, $beneficiary, NULL, NULL
               FROM withdrawals WHERE account_id = e.account_id AND ended_sequence = e.sequence
               $movements
               LIMIT 1) cause
@@ -63,7 +75,7 @@ public final class LedgerRows {
                 WHEN kind <> $transfer THEN NULL
                 WHEN from_account = 1 THEN 'Fee collection'
                 WHEN to_account = 2 THEN 'Dust given up on closing'
-                ELSE 'Payment from the exchange' END
+                ELSE 'Payment from the exchange' END, NULL, NULL, NULL, NULL
             FROM movements WHERE sequence = e.sequence""";
 
     private static final String TRADE_COLUMNS = "sequence, trade_id, instrument_id";
@@ -128,7 +140,7 @@ public final class LedgerRows {
                 .replace("$time", TimeBounds.condition("booked_at", span));
         final int limit = span.limit() + MAX_OF_ONE_EVENT;
         return new BoundQuery(connection, sql)
-                .with(accounts, span.fromId(), span.beforeId())
+                .with(accounts, accounts, span.fromId(), span.beforeId())
                 .withTimes(span)
                 .with(rowsPerRange, asset, asset, limit)
                 .list(row -> new LedgerEntry(
@@ -142,6 +154,7 @@ public final class LedgerRows {
                                 ? new LedgerEntry.Cause("transfer_id", row.getString("sequence"), null)
                                 : null,
                         row.getLong("counter_account"),
+                        row.getString("counter_account_name"),
                         OrderRows.epochNs(row, "booked_at")));
     }
 
@@ -191,21 +204,29 @@ public final class LedgerRows {
                         "bigint", rows.stream().map(LedgerEntry::account).toArray()),
                 connection.createArrayOf(
                         "bigint", rows.stream().map(LedgerEntry::sequence).toArray()));
-        query.each(found -> causes.put(
-                found.getLong("sequence"),
-                new LedgerEntry.Cause(
-                        found.getString("id_field"),
-                        found.getString("id"),
-                        found.getString("symbol"),
-                        found.getString("reference"),
-                        found.getString("label"))));
+        query.each(found -> causes.put(found.getLong("sequence"), cause(found)));
         return causes;
+    }
+
+    private static LedgerEntry.Cause cause(final ResultSet row) throws SQLException {
+        return new LedgerEntry.Cause(
+                row.getString("id_field"),
+                row.getString("id"),
+                row.getString("symbol"),
+                row.getString("reference"),
+                row.getString("label"),
+                new LedgerEntry.Payment(
+                        row.getString("address"),
+                        row.getString("beneficiary"),
+                        row.getString("network"),
+                        row.getString("transaction_id")));
     }
 
     private static String causesSql(final Connection connection) throws SQLException {
         final boolean hasReferences = LedgerSchema.hasReferences(connection);
         return CAUSES.replace("$movements", hasReferences ? MOVEMENTS.replace("$transfer", TRANSFER_CODE) : "")
                 .replace("$reference", hasReferences ? "reference" : "NULL::text")
+                .replace("$beneficiary", hasReferences ? "beneficiary" : "NULL::text")
                 .replace("$label", hasReferences ? "label" : "NULL::text");
     }
 }

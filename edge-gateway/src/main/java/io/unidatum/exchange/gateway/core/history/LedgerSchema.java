@@ -24,6 +24,11 @@ public final class LedgerSchema {
                 .first(row -> row.getBoolean(1), false);
     }
 
+    static boolean hasLostWithdrawals(final Connection connection) throws SQLException {
+        return new BoundQuery(connection, "SELECT to_regclass('lost_withdrawals') IS NOT NULL")
+                .first(row -> row.getBoolean(1), false);
+    }
+
     /** Whether the background build of an index has finished. */
     static boolean hasIndex(final Connection connection, final String name) throws SQLException {
         return new BoundQuery(connection, "SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(?)")

@@ -53,9 +53,9 @@ final class FeedDecoder {
                 ticker.bestAskQuantity(),
                 ticker.lastPrice(),
                 ticker.lastQuantity(),
-                ticker.openPrice(),
-                ticker.highPrice(),
-                ticker.lowPrice(),
+                orLastPrice(ticker.openPrice()),
+                orLastPrice(ticker.highPrice()),
+                orLastPrice(ticker.lowPrice()),
                 volume(ticker.volume(), ticker.volumeHigh(), ticker.volumeLow()),
                 volume(ticker.quoteVolume(), ticker.quoteVolumeHigh(), ticker.quoteVolumeLow()),
                 ticker.tradeCount(),
@@ -64,6 +64,11 @@ final class FeedDecoder {
             latest.put(now.instrumentId(), now);
             out.add(now);
         }
+    }
+
+    /** Older publishers send 0 after a day without trades. */
+    private long orLastPrice(final long price) {
+        return price == 0 ? ticker.lastPrice() : price;
     }
 
     /** Older publishers send only the capped field. */

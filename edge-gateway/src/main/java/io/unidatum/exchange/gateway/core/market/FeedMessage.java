@@ -69,7 +69,12 @@ public sealed interface FeedMessage {
     /** Precedes the messages that are derived from the journal's events up to a global sequence. */
     record Progress(long journalSequence) implements FeedMessage {}
 
-    /** Rolling 24-hour statistics. The volume is in the base asset, and absent prices are 0. */
+    /**
+     * Rolling 24-hour statistics. The volume is in the base asset, and absent prices are 0. A market that has ever
+     * traded has all of its last, opening, high and low price.
+     *
+     * @param openPrice the last price before the 24 hours, or the first price in them if there is none.
+     */
     record Ticker(
             int instrumentId,
             long sequence,

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** The market data of one instrument, and its subscribers. Confined to the hub's event loop. */
 public final class LiveMarket {
@@ -26,6 +27,7 @@ public final class LiveMarket {
     private final int instrumentId;
     private final Level3Book orders;
     private final CompleteFeed completeFeed;
+    private final BooleanSupplier isPublisherSilent;
     private String symbol = "";
     private FeedMessage.Ticker ticker;
     private boolean tickerChanged;
@@ -34,8 +36,13 @@ public final class LiveMarket {
     private long lastPrice;
     private long missingAfter = NOTHING;
 
-    LiveMarket(final int instrumentId, final OrderSource source, final BacklogBudget budget) {
+    LiveMarket(
+            final int instrumentId,
+            final OrderSource source,
+            final BacklogBudget budget,
+            final BooleanSupplier isPublisherSilent) {
         this.instrumentId = instrumentId;
+        this.isPublisherSilent = isPublisherSilent;
         this.orders = new Level3Book(this, source);
         this.completeFeed = new CompleteFeed(this, source, budget);
     }
@@ -77,9 +84,18 @@ public final class LiveMarket {
         return book.isKnown();
     }
 
-    /** Whether the ticker may be served. If the market traded before the gateway started, only a publisher knows it. */
+    /**
+     * Whether the ticker may be served. Only a publisher knows the ticker of a market that has traded. The ticker from
+     * before a first trade that this gateway has seen is served only while a publisher is about to replace it.
+     */
     public boolean hasTicker() {
-        return book.isKnown() && (ticker != null || !hasEarlierTrades);
+        if (!book.isKnown()) {
+            return false;
+        }
+        if (lastPrice == 0 || ticker != null && ticker.lastPrice() != 0) {
+            return true;
+        }
+        return !hasEarlierTrades && !isPublisherSilent.getAsBoolean();
     }
 
     /** Returns the 24-hour ticker. Until the publisher sends one, it is derived from the book. */

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.core.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -171,7 +172,8 @@ public final class MarketHub {
 
     /** Returns a market, creating an empty one if necessary. */
     public LiveMarket market(final int instrumentId) {
-        return markets.computeIfAbsent(instrumentId, id -> new LiveMarket(id, orders, backlogs));
+        return markets.computeIfAbsent(
+                instrumentId, id -> new LiveMarket(id, orders, backlogs, () -> status.isStale()));
     }
 
     /** Returns a market, or fails with MARKET_DATA_UNAVAILABLE if its book has not been received yet. */
@@ -183,9 +185,34 @@ public final class MarketHub {
     LiveMarket require(final InstrumentInfo instrument, final Predicate<LiveMarket> hasData) {
         final LiveMarket market = market(instrument);
         if (!hasData.test(market)) {
-            throw ApiError.unavailable("MARKET_DATA_UNAVAILABLE", "no market data yet: try again in a moment");
+            throw unavailable();
         }
         return market;
+    }
+
+    /**
+     * Returns the instruments whose markets have the data that is needed. A new market is left out until its data
+     * arrives. Fails with MARKET_DATA_UNAVAILABLE if all lack the data, or if one lacks it because no publisher runs: a
+     * client would take a market that stays missing for a delisted one.
+     */
+    List<InstrumentInfo> having(final List<InstrumentInfo> instruments, final Predicate<LiveMarket> hasData) {
+        final List<InstrumentInfo> found = new ArrayList<>();
+        for (final InstrumentInfo instrument : instruments) {
+            final LiveMarket market = market(instrument);
+            if (hasData.test(market)) {
+                found.add(instrument);
+            } else if (market.isKnown() && status.isStale()) {
+                throw unavailable();
+            }
+        }
+        if (found.isEmpty() && !instruments.isEmpty()) {
+            throw unavailable();
+        }
+        return found;
+    }
+
+    private static ApiException unavailable() {
+        return ApiError.unavailable("MARKET_DATA_UNAVAILABLE", "no market data yet: try again in a moment");
     }
 
     LiveMarket market(final InstrumentInfo instrument) {

@@ -43,13 +43,13 @@ public final class MarketResponses {
         return mark(MarketJson.ticker(hub.require(instrument, LiveMarket::hasTicker), Json.object()), true);
     }
 
-    /** Renders the tickers of several markets, omitting those without data. */
+    /** Renders the tickers of several markets, as far as they {@linkplain MarketHub#having have data}. */
     public ArrayNode tickers(final List<InstrumentInfo> instruments) {
         return known(
                 instruments, LiveMarket::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
     }
 
-    /** Renders the best bid and ask of several markets, omitting those without data. */
+    /** Renders the best bid and ask of several markets, as far as they {@linkplain MarketHub#having have data}. */
     public ArrayNode bestPrices(final List<InstrumentInfo> instruments) {
         return known(instruments, LiveMarket::isKnown, market -> mark(MarketJson.bestPrices(market), false));
     }
@@ -58,14 +58,7 @@ public final class MarketResponses {
             final List<InstrumentInfo> instruments,
             final Predicate<LiveMarket> hasData,
             final Function<LiveMarket, ObjectNode> toJson) {
-        final ArrayNode list = Json.array();
-        for (final InstrumentInfo instrument : instruments) {
-            final LiveMarket market = hub.market(instrument);
-            if (hasData.test(market)) {
-                list.add(toJson.apply(market));
-            }
-        }
-        return list;
+        return Json.array(hub.having(instruments, hasData), instrument -> toJson.apply(hub.market(instrument)));
     }
 
     /** Renders the indicative auction result. Price and volume are null outside an auction. */

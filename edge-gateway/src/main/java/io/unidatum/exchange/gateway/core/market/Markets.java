@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.core.market;
 
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,25 +15,15 @@ public record Markets(MarketHub hub, Executor loop) {
         return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
     }
 
-    /** Queries several markets, omitting those that lack the data. Fails with MARKET_DATA_UNAVAILABLE if all do. */
+    /** Queries those of several markets that {@linkplain MarketHub#having have the data}. */
     public <T> CompletableFuture<List<T>> queryAll(
             final List<InstrumentInfo> instruments,
             final Predicate<LiveMarket> hasData,
             final BiFunction<InstrumentInfo, LiveMarket, T> query) {
         return CompletableFuture.supplyAsync(
-                () -> {
-                    final List<T> responses = new ArrayList<>();
-                    for (final InstrumentInfo instrument : instruments) {
-                        final LiveMarket market = hub.market(instrument.instrumentId());
-                        if (hasData.test(market)) {
-                            responses.add(query.apply(instrument, market));
-                        }
-                    }
-                    if (responses.isEmpty() && !instruments.isEmpty()) {
-                        hub.require(instruments.get(0), hasData);
-                    }
-                    return responses;
-                },
+                () -> hub.having(instruments, hasData).stream()
+                        .map(instrument -> query.apply(instrument, hub.market(instrument)))
+                        .toList(),
                 loop);
     }
 }

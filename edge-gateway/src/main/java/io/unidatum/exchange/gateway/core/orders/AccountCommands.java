@@ -125,6 +125,14 @@ public final class AccountCommands {
     }
 
     /**
+     * Fixes a request's deadline in cluster time now. The deadline would otherwise move if this machine's clock fell
+     * behind before the command is sent, as it can when a virtual machine is paused.
+     */
+    public CommandOrigin withFixedDeadline(final CommandOrigin origin) {
+        return origin.notAfter(sender.deadlines().ofOrder(origin.time()));
+    }
+
+    /**
      * Requests a withdrawal. The amount and fee are held until it completes or fails. The receipt has the withdrawal
      * id.
      */
@@ -133,6 +141,15 @@ public final class AccountCommands {
         return send(
                 EncodedCommand.withdrawal(sender.header(origin, Access.WITHDRAW, 1), assetId, withdrawal),
                 RejectTable::ofWithdrawal);
+    }
+
+    /** Asks the payer of an open withdrawal to refund it. The cluster must support that. */
+    public CompletableFuture<Receipt> cancelWithdrawal(final CommandOrigin origin, final long withdrawalId) {
+        // A cancel is safe to repeat, and must work even under the key of the withdrawal that it cancels.
+        final CommandOrigin own = new CommandOrigin(origin.caller(), GatewayRequestId.random(), 0)
+                .inTurn(origin.turn())
+                .at(origin.time());
+        return send(EncodedCommand.cancelWithdrawal(sender.header(own, Access.CANCEL_WITHDRAWAL, 0), withdrawalId));
     }
 
     /**

@@ -43,6 +43,16 @@ public final class ClusterVersion {
         return encodingVersion >= EncodingVersions.LASTING_STOPS;
     }
 
+    /** Whether every stop waits for liquidity, and a stop can shrink without being persistent. */
+    public boolean keepsEveryStop() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether the cluster takes requests to cancel a withdrawal. */
+    public boolean cancelsWithdrawals() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
     /** Whether the cluster enforces deadlines, and lets a late mass cancel spare newer orders. */
     public boolean supportsDeadlines() {
         return encodingVersion >= EncodingVersions.DEADLINES;

@@ -73,6 +73,12 @@ public final class CommandDeadlines {
         return time.isLate(nowMs) ? ValidUntil.REPLAY_ONLY : endOfMemoryNs();
     }
 
+    /** As {@link #ofOrder(RequestTime)}, but returns a validUntil that was fixed before if its deadline is earlier. */
+    long ofOrder(final RequestTime time, final long fixed) {
+        final long validUntil = ofOrder(time);
+        return ValidUntil.deadlineNs(fixed) < ValidUntil.deadlineNs(validUntil) ? fixed : validUntil;
+    }
+
     /** Returns the validUntil of a command that is executed however late it is. */
     long ofCancel(final RequestTime time) {
         return isEnforcedByCluster() ? cancelWindow(time.ofCancels()) : endOfMemoryNs();

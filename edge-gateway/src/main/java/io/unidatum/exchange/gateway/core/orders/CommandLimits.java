@@ -5,6 +5,7 @@ import io.github.bucket4j.TimeMeter;
 import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
@@ -30,6 +31,10 @@ final class CommandLimits {
     private final Allowance withdrawals;
 
     private final Allowance withdrawalsOfAll;
+    /** A cancel is signed too. Its limits are separate, so that new withdrawals cannot use them up. */
+    private final Allowance withdrawalCancels;
+
+    private final Allowance withdrawalCancelsOfAll;
     private final Allowance senders;
     /** Each change of a dead-man timer or a connection adds a row to the audit trail. */
     private final Allowance timers;
@@ -41,6 +46,8 @@ final class CommandLimits {
         final TimeMeter time = new OrderRateLimit.ClockMeter(clock);
         withdrawals = new Allowance(10, 100, time);
         withdrawalsOfAll = new Allowance(100, 500, time);
+        withdrawalCancels = new Allowance(10, 100, time);
+        withdrawalCancelsOfAll = new Allowance(100, 500, time);
         senders = new Allowance(100, 500, time);
         timers = new Allowance(1_000, 5_000, time);
         // The burst lets a gateway reopen all connections of a firm at once after it has lost its cluster session.
@@ -59,6 +66,8 @@ final class CommandLimits {
     boolean tryAdmit(final long account, final DirectBuffer command, final int offset) {
         final int at = offset + MessageHeaderDecoder.templateIdEncodingOffset();
         return switch (command.getShort(at, ByteOrder.LITTLE_ENDIAN)) {
+            case CancelWithdrawalDecoder.TEMPLATE_ID ->
+                withdrawalCancels.tryTake(firmOf.applyAsLong(account)) && withdrawalCancelsOfAll.tryTake(EVERYBODY);
             case OpenSenderDecoder.TEMPLATE_ID -> senders.tryTake(firmOf.applyAsLong(account));
             case SetDeadManTimerDecoder.TEMPLATE_ID, SetFirmDeadManTimerDecoder.TEMPLATE_ID ->
                 timers.tryTake(firmOf.applyAsLong(account));

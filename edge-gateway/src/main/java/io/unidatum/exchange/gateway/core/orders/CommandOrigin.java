@@ -9,9 +9,16 @@ import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
  * @param connectionId logical connection whose loss cancels the command's orders, 0 for none.
  * @param turn orders the command among those of the socket or HTTP/2 connection that it came from.
  * @param time gives the command its deadline. It is the origin's creation unless set with {@link #at}.
+ * @param fixedValidUntil the latest validUntil that the command may get; Long.MAX_VALUE if none has been fixed.
  */
 public record CommandOrigin(
-        Caller caller, GatewayRequestId requestId, long connectionId, Source source, Turn turn, RequestTime time) {
+        Caller caller,
+        GatewayRequestId requestId,
+        long connectionId,
+        Source source,
+        Turn turn,
+        RequestTime time,
+        long fixedValidUntil) {
     /** The source of a command, which determines the limits that apply to its orders. */
     public enum Source {
         /** An HTTP request, which the {@link OrderBacklog} can refuse. */
@@ -31,6 +38,16 @@ public record CommandOrigin(
     }
 
     public CommandOrigin(
+            final Caller caller,
+            final GatewayRequestId requestId,
+            final long connectionId,
+            final Source source,
+            final Turn turn,
+            final RequestTime time) {
+        this(caller, requestId, connectionId, source, turn, time, Long.MAX_VALUE);
+    }
+
+    public CommandOrigin(
             final Caller caller, final GatewayRequestId requestId, final long connectionId, final Source source) {
         this(caller, requestId, connectionId, source, Turn.NONE, RequestTime.now());
     }
@@ -46,12 +63,18 @@ public record CommandOrigin(
     }
 
     public CommandOrigin inTurn(final Turn own) {
-        return own == turn ? this : new CommandOrigin(caller, requestId, connectionId, source, own, time);
+        return own == turn
+                ? this
+                : new CommandOrigin(caller, requestId, connectionId, source, own, time, fixedValidUntil);
     }
 
     /** Returns a copy whose deadline follows from the given time. */
     public CommandOrigin at(final RequestTime made) {
-        return new CommandOrigin(caller, requestId, connectionId, source, turn, made);
+        return new CommandOrigin(caller, requestId, connectionId, source, turn, made, fixedValidUntil);
+    }
+
+    CommandOrigin notAfter(final long validUntil) {
+        return new CommandOrigin(caller, requestId, connectionId, source, turn, time, validUntil);
     }
 
     /** Returns a copy that can fetch the outcome of an earlier attempt, but cannot take effect itself. */

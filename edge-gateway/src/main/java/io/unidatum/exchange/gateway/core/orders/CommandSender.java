@@ -79,7 +79,9 @@ public final class CommandSender {
 
     /** Returns the header of a command that needs the given access, and counts as the given number of orders. */
     EncodedCommand.Header header(final CommandOrigin origin, final Access access, final int orders) {
-        final long validUntil = origin.isReplayOnly() ? ValidUntil.REPLAY_ONLY : deadlines.ofOrder(origin.time());
+        final long validUntil = origin.isReplayOnly()
+                ? ValidUntil.REPLAY_ONLY
+                : deadlines.ofOrder(origin.time(), origin.fixedValidUntil());
         final long ofCancel = origin.isReplayOnly() ? ValidUntil.REPLAY_ONLY : deadlines.ofCancel(origin.time());
         return new EncodedCommand.Header(origin, access, orders, validUntil, ofCancel, identity(origin));
     }

@@ -180,6 +180,12 @@ record EncodedCommand(MutableDirectBuffer buffer, int length, Header header) {
         return of(header, command);
     }
 
+    static EncodedCommand cancelWithdrawal(final Header header, final long withdrawalId) {
+        final CommandEncoder command = header.encoder(CAPACITY);
+        command.cancelWithdrawal().withdrawalId(withdrawalId);
+        return of(header, command);
+    }
+
     static EncodedCommand protection(final Header header, final ProtectionView protection) {
         final CommandEncoder command = header.encoder(CAPACITY);
         command.setMakerProtection()

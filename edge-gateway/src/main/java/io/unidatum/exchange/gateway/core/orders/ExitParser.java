@@ -25,18 +25,19 @@ public final class ExitParser {
     }
 
     /** Returns the zero, one or two exits of an entry that was parsed from the same JSON object. */
-    public static List<OrderSpec> parse(final ObjectNode order, final OrderSpec entry) {
+    public static List<OrderSpec> parse(final ObjectNode order, final OrderSpec entry, final ClusterVersion version) {
         if (!hasExits(order)) {
             return List.of();
         }
         return Stream.of(TAKE_PROFIT, STOP_LOSS)
                 .filter(field -> Fields.isGiven(order, field))
-                .map(field -> exit(order.get(field), field, entry)
+                .map(field -> exit(order.get(field), field, entry, version)
                         .rejectingIfTriggered(Fields.flag(order, "reject_if_triggered")))
                 .toList();
     }
 
-    private static OrderSpec exit(final JsonNode given, final String field, final OrderSpec entry) {
+    private static OrderSpec exit(
+            final JsonNode given, final String field, final OrderSpec entry, final ClusterVersion version) {
         final boolean isLoss = field.equals(STOP_LOSS);
         final String needed = isLoss ? "stop_price" : "price";
         final ObjectNode json = given instanceof ObjectNode object ? object : Json.object();
@@ -49,8 +50,11 @@ public final class ExitParser {
                     field + " must be an object such as {\"" + needed + "\": \"100\"}");
         }
         final SelfTradePrevention prevention = OrderEnums.prevention(json);
+        final boolean protects = isLoss && version.keepsEveryStop();
+        final boolean isKept =
+                Fields.isGiven(json, "keep_on_disconnect") ? Fields.flag(json, "keep_on_disconnect") : protects;
         // Exits inherit this flag, because cancelling them on disconnect would also cancel the entry.
-        final boolean keepOnDisconnect = Fields.flag(json, "keep_on_disconnect") || entry.keepOnDisconnect();
+        final boolean keepOnDisconnect = isKept || entry.keepOnDisconnect();
         return OrderSpec.builder()
                 .instrumentId(entry.instrumentId())
                 .side(entry.side() == Side.BUY ? Side.SELL : Side.BUY)
@@ -61,6 +65,7 @@ public final class ExitParser {
                 .stopPrice(stopPrice)
                 .clientOrderId(Fields.clientOrderId(json, "client_order_id"))
                 .persistent(Fields.flag(json, "persistent"))
+                .shrinks(protects)
                 .keepOnDisconnect(keepOnDisconnect)
                 .build();
     }

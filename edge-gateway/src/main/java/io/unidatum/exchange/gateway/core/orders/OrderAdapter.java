@@ -26,7 +26,10 @@ record OrderAdapter(ClusterVersion version, InstrumentDirectory instruments) {
     }
 
     OrderListRequest pair(final OrderListRequest pair) {
-        return OrderListRequest.pair(pair.first(), order(pair.last()));
+        final OrderSpec stop = version.keepsEveryStop()
+                ? pair.last()
+                : pair.last().toBuilder().shrinks(false).build();
+        return OrderListRequest.pair(pair.first(), order(stop));
     }
 
     /** Turns a refusal into an unreadable entry, so that the rest of the batch is still sent. */

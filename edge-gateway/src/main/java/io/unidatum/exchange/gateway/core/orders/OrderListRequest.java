@@ -57,6 +57,7 @@ public record OrderListRequest(ListType type, String clientListId, List<OrderSpe
                 && limit.reduceOnly() == stop.reduceOnly()
                 && limit.expireTime() == stop.expireTime()
                 && limit.displayQuantity() == 0
+                && stop.displayQuantity() == 0
                 && !stop.postOnly();
     }
 }

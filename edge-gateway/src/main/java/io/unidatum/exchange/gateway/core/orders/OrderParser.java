@@ -129,7 +129,8 @@ public final class OrderParser {
     }
 
     /**
-     * Reads a plain OCO pair: a limit order, and a stop that is never post-only.
+     * Reads a plain OCO pair: a limit order, and a stop that shrinks as the limit order fills. The stop is never
+     * post-only.
      *
      * @throws ApiException with a code such as MISSING_FIELD, UNKNOWN_SYMBOL or INVALID_PRICE if it is invalid.
      */
@@ -167,6 +168,7 @@ public final class OrderParser {
                 .clientOrderId(stopClientOrderId)
                 .postOnly(false)
                 .persistent(persistent)
+                .shrinks(true)
                 .price(stopLimitPrice)
                 .stopPrice(stopPrice)
                 .build();

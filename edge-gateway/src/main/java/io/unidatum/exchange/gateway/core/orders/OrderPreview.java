@@ -141,13 +141,19 @@ final class OrderPreview {
         if (fill.meetsCollar()) {
             return isConditional && hasLastingStops();
         }
-        return waits || mayRest || order.persistent();
+        return waits || mayRest || isLastingStop() && !OrderTermRules.isImmediate(order.timeInForce());
     }
 
     private SelfTradePrevention prevention() {
-        return order.prevention() == SelfTradePrevention.NULL_VAL && order.persistent()
+        return order.prevention() == SelfTradePrevention.NULL_VAL && isLastingStop()
                 ? SelfTradePrevention.CANCEL_OLDEST
                 : order.prevention();
+    }
+
+    private boolean isLastingStop() {
+        return view.encodingVersion() >= EncodingVersions.SAFEGUARDS
+                ? OrderTypes.stopsLoss(order.type())
+                : order.persistent();
     }
 
     private boolean hasLastingStops() {

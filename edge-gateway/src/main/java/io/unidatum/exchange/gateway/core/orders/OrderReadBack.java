@@ -74,7 +74,7 @@ record OrderReadBack(ReadModel readModel, OrderFinder orders, AcceptedOrders acc
         if (result.rejectReason() == RejectReason.UNSUPPORTED && version.supportsLists()) {
             return CompletableFuture.failedFuture(ApiError.unsupported(
                     version.supportsLastingStops()
-                            ? "this order is linked: only the prices of exits and persistent pairs can be amended"
+                            ? "this order is linked: only the prices of exits and shrinking pairs can be amended"
                             : "this order is linked to another and cannot be amended"));
         }
         if (result.rejectReason() == RejectReason.UNKNOWN_ORDER) {

@@ -75,8 +75,8 @@ public final class SaleByAmount {
             if (bestPrice == 0) {
                 throw RejectTable.of(RejectReason.NO_LIQUIDITY).exception();
             }
-            // Hidden liquidity, or bids beyond those searched, may absorb the remainder. Size it at the best price, so
-            // that the sale does not exceed the amount.
+            // New bids, or bids beyond those searched, may absorb the remainder. Size it at the best price, so that the
+            // sale does not exceed the amount.
             lots = Math.min(maxLots, lots + lotsFor(bestPrice));
             if (lots == 0) {
                 throw RejectTable.of(RejectReason.INVALID_QUOTE_AMOUNT).exception();
@@ -89,7 +89,12 @@ public final class SaleByAmount {
                 return true;
             }
             bestPrice = bestPrice == 0 ? bid.price() : bestPrice;
-            final long offered = bid.displayed() / instrument.lotSize();
+            final BigInteger band = OrderPreview.share(BigInteger.valueOf(bestPrice), instrument.protectionBand());
+            if (bestPrice - bid.price() > band.longValue()) {
+                // The order cannot trade with this bid, and its low price would inflate the quantity.
+                return false;
+            }
+            final long offered = bid.leaves() / instrument.lotSize();
             final long sold = Math.min(offered, lotsFor(bid.price()));
             lots += sold;
             rest = rest.subtract(PreviewFill.value(bid.price(), sold * instrument.lotSize()));

@@ -179,6 +179,7 @@ final class MessageEncoder {
                 .massQuote(view.massQuote())
                 .rejectIfTriggered(view.rejectIfTriggered())
                 .persistent(view.persistent())
+                .shrinks(view.shrinks())
                 .keepOnDisconnect(view.keepOnDisconnect())
                 .pending(view.isPending());
         OrderSpecCodec.encodeIdAndSpecialTerms(view.orderId(), view.clientOrderId(), view.specialTerms(), order);

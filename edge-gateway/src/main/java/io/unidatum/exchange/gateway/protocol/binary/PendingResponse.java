@@ -7,6 +7,9 @@ import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
+import io.unidatum.exchange.sbe.order.FirmMassCancelEncoder;
+import io.unidatum.exchange.sbe.order.MassCancelEncoder;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -64,7 +67,17 @@ final class PendingResponse implements CommandListener {
         outcome.buffer().getBytes(outcome.offset(), frame, BLOCK, CommandOutcomeEncoder.BLOCK_LENGTH);
         // The cluster knows a numbered command by its epoch and number, and the client by its request id.
         encoder.requestIdHigh(requestIdHigh).requestIdLow(requestIdLow);
+        if (isSparingMassCancel(outcome)) {
+            // The cluster accepts it because it ends the older orders. The client must not take that for success.
+            encoder.rejectReason(RejectReason.EXPIRED_COMMAND);
+        }
         queue.add(this);
+    }
+
+    private static boolean isSparingMassCancel(final CommandOutcomeDecoder outcome) {
+        final int command = outcome.commandTemplateId();
+        return (command == MassCancelEncoder.TEMPLATE_ID || command == FirmMassCancelEncoder.TEMPLATE_ID)
+                && outcome.leavesQuantity() > 0;
     }
 
     @Override

@@ -26,7 +26,7 @@ final class TraderHeaders {
     };
 
     /** For each version of the traders' schema, the versions of its sources. The manual's schemas page has the same. */
-    private static final int[][] SOURCE_VERSIONS = {{3, 9, 1}, {4, 10, 2}};
+    private static final int[][] SOURCE_VERSIONS = {{3, 9, 1}, {4, 10, 2}, {4, 11, 2}};
 
     static final int VERSION = SOURCE_VERSIONS.length - 1;
 

@@ -25,6 +25,7 @@ import io.unidatum.exchange.gateway.core.orders.PlacedOrder;
 import io.unidatum.exchange.gateway.core.orders.QuoteJson;
 import io.unidatum.exchange.gateway.core.orders.QuoteParser;
 import io.unidatum.exchange.gateway.core.orders.QuoteRequest;
+import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.OrderSpec;
@@ -32,6 +33,7 @@ import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -72,7 +74,7 @@ public final class OrderService {
      */
     public CompletableFuture<Response> place(final CommandOrigin origin, final ObjectNode order) {
         final OrderSpec request = parser.parseOrder(order);
-        final List<OrderSpec> exits = ExitParser.parse(order, request);
+        final List<OrderSpec> exits = ExitParser.parse(order, request, entry.version());
         return withConnection(origin, checked -> place(checked, request, exits));
     }
 
@@ -94,7 +96,7 @@ public final class OrderService {
     /** Previews an order without placing it. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final ObjectNode order) {
         final OrderSpec request = parser.parseOrder(order);
-        return entry.test(caller, request, ExitParser.parse(order, request));
+        return entry.test(caller, request, ExitParser.parse(order, request, entry.version()));
     }
 
     /** Places an OCO pair. */
@@ -146,7 +148,10 @@ public final class OrderService {
         return cancelled.thenApply(placed -> response(200, placed));
     }
 
-    /** Cancels all matching open orders and reports their number. A null symbol or side matches any. */
+    /**
+     * Cancels all matching open orders and reports their number. A null symbol or side matches any. Fails if an order
+     * was spared.
+     */
     public CompletableFuture<Response> cancelMany(
             final CommandOrigin origin, final String symbol, final String side, final boolean withSubAccounts) {
         return commands.massCancel(
@@ -155,14 +160,26 @@ public final class OrderService {
                         side == null ? Side.NULL_VAL : AccountRequests.side(side),
                         withSubAccounts)
                 .thenApply(result -> {
+                    if (AccountCommands.sparedBy(result) > 0) {
+                        throw spared(result);
+                    }
                     final ObjectNode json = Json.object()
                             .put("account", Long.toUnsignedString(origin.account()))
-                            .put("cancelled_orders", AccountCommands.cancelledBy(result));
-                    if (AccountCommands.sparedBy(result) > 0) {
-                        json.put("spared_orders", AccountCommands.sparedBy(result));
-                    }
-                    return new Response(200, json.put("sequence", result.sequence()), result.replayed());
+                            .put("cancelled_orders", AccountCommands.cancelledBy(result))
+                            .put("sequence", result.sequence());
+                    return new Response(200, json, result.replayed());
                 });
+    }
+
+    /** The cluster has executed this mass cancel, and repeats its outcome for the same idempotency key. */
+    private static ApiException spared(final Receipt massCancel) {
+        final ApiError error = RejectTable.SPARED;
+        final Map<String, Long> details = Map.of(
+                "cancelled_orders", AccountCommands.cancelledBy(massCancel),
+                "spared_orders", AccountCommands.sparedBy(massCancel),
+                "sequence", massCancel.sequence());
+        final String message = error.message() + " with a new idempotency key";
+        return new ApiError(error.status(), error.code(), message, 0, null, details).exception();
     }
 
     /** Replaces the quotes in the market that the field symbol names. */

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.ledger;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
@@ -24,6 +25,20 @@ public record AccountLedger(LedgerClient client, ReadModel readModel, Duration r
         final long wanted = Math.max(minSequence, readModel.promised(account));
         return AccountFacts.query(readModel, account, 0, readWait, facts -> Math.max(wanted, facts.fundsSequence()))
                 .thenCompose(needed -> client.get(path + "&min_sequence=" + needed, needed, readWait));
+    }
+
+    /** Reads one withdrawal of an account, as {@link #get} does. Fails with UNKNOWN_WITHDRAWAL if there is none. */
+    public CompletableFuture<ObjectNode> withdrawal(final long account, final long minSequence, final long id) {
+        final String owner = Long.toUnsignedString(account);
+        return get(account, minSequence, "/internal/withdrawals/" + id + "?account=" + owner)
+                .thenApply(json -> {
+                    final JsonNode list = json.path("withdrawals");
+                    if (list.size() != 1 || !(list.get(0) instanceof ObjectNode found)) {
+                        throw new ApiException(
+                                404, "UNKNOWN_WITHDRAWAL", "your account has no withdrawal with this id");
+                    }
+                    return found.put("account", owner);
+                });
     }
 
     /** Returns the settlement of a trade. A 404 is returned only after the ledger has caught up with the read model. */

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Caches the networks of each asset. The ledger adapter is polled in the background, so that its outage does not delay
- * withdrawals. Thread safe.
+ * their readers. Thread safe.
  */
 public final class KnownNetworks {
     private static final long POLL_INTERVAL_MS = 2_000;

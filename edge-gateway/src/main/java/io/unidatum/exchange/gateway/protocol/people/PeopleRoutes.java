@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.gateway.protocol.ledger.Destinations;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.runtime.Hmac;
 import io.unidatum.exchange.web.OwnOrigin;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Iterator;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -43,14 +46,17 @@ public final class PeopleRoutes {
     private final SessionTokens sessions;
     private final Authenticator authenticator;
     private final ReadModel readModel;
+    private final AddressEntries entries;
     private final BooleanSupplier hasSpendingLimits;
 
     public PeopleRoutes(
             final AccountsClient people,
             final Authenticator authenticator,
             final ReadModel readModel,
+            final Destinations destinations,
             final BooleanSupplier hasSpendingLimits) {
         this.readModel = readModel;
+        this.entries = new AddressEntries(destinations);
         this.hasSpendingLimits = hasSpendingLimits;
         this.people = people;
         this.sessions = authenticator.sessions();
@@ -91,6 +97,10 @@ public final class PeopleRoutes {
                 case "GET " -> people.isServed() ? forward(ctx, route, body) : Future.succeededFuture(loginDisabled());
                 case "GET session" -> Future.succeededFuture(session(ctx.request()));
                 case "POST session/signature" -> Future.succeededFuture(sign(ctx.request(), body));
+                case "GET addresses" ->
+                    forward(ctx, route, body).compose(book -> onLoop(ctx, entries.withProblems(account(ctx), book)));
+                case "POST addresses" ->
+                    onLoop(ctx, entries.checked(account(ctx), body)).compose(entry -> forward(ctx, route, entry));
                 default -> forward(ctx, route, body);
             };
         } catch (final ApiException ex) {
@@ -98,6 +108,15 @@ public final class PeopleRoutes {
             return;
         }
         response.onSuccess(json -> ctx.response().end(Json.text(json))).onFailure(failure -> fail(ctx, failure));
+    }
+
+    private long account(final RoutingContext ctx) {
+        return require(ctx.request()).key().account();
+    }
+
+    private static Future<ObjectNode> onLoop(final RoutingContext ctx, final CompletableFuture<ObjectNode> result) {
+        return Future.fromCompletionStage(result, ctx.vertx().getOrCreateContext())
+                .recover(failure -> Future.failedFuture(Failures.cause(failure)));
     }
 
     private static ObjectNode body(final RoutingContext ctx, final PeopleRoute route) {

@@ -104,6 +104,10 @@ final class ApiRequest {
                 caller, id, connectionId(), Source.HTTP, turn, order.onRequest(caller.account(), requestTime()));
     }
 
+    boolean hasIdempotencyKey() {
+        return idempotencyKey != null;
+    }
+
     /** Must follow authentication. A signed request ignores the header, which a third party could have added. */
     private RequestTime requestTime() {
         final Credentials credentials = SessionCookie.credentials(ctx.request().headers(), null);

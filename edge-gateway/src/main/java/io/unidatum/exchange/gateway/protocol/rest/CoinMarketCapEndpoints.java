@@ -66,13 +66,13 @@ final class CoinMarketCapEndpoints {
     }
 
     private static String changeInPercent(final ListingSiteData.Ticker ticker) {
-        final BigDecimal open = new BigDecimal(ticker.decimal("open_24h"));
-        if (open.signum() == 0) {
+        final String open = ticker.decimal("open_24h");
+        if (open == null) {
             return "0";
         }
         return new BigDecimal(ticker.decimal("change_24h"))
                 .movePointRight(2)
-                .divide(open, PERCENT_DECIMALS, RoundingMode.HALF_UP)
+                .divide(new BigDecimal(open), PERCENT_DECIMALS, RoundingMode.HALF_UP)
                 .stripTrailingZeros()
                 .toPlainString();
     }

@@ -41,7 +41,7 @@ public final class Endpoints {
         get("/api/v1/time", TimeEndpoint::time);
         get("/api/v1/ping", TimeEndpoint::ping);
         final RiskEndpoints risk = new RiskEndpoints(core, orders);
-        final HistoryEndpoints history = new HistoryEndpoints(core);
+        final HistoryEndpoints history = new HistoryEndpoints(core, networks);
         final FundEndpoints funds = new FundEndpoints(core, ledger, networks, withdrawals);
         get("/api/v1/candles", history::candles, Period.and("symbol", "interval", "limit"));
 
@@ -49,6 +49,8 @@ public final class Endpoints {
         addAccount(new AccountEndpoints(core, orders), risk, history);
         addFiles(new CsvEndpoints(core, networks));
         addFunds(funds);
+        final WithdrawalCancelEndpoint cancels = new WithdrawalCancelEndpoint(core, ledger, networks);
+        routes.add(new Route(HttpMethod.DELETE, "/api/v1/account/withdrawals/:id", cancels::cancel));
         addFirms();
         routes.addAll(webhooks.routes());
         routes.addAll(new ProofEndpoints(core, ledger).routes(firms));
@@ -148,6 +150,7 @@ public final class Endpoints {
         getOfFirm(account + "spending-limits", risk::spendingLimits, "api_key", MIN_SEQUENCE);
         getOfFirm(account + "fills", history::fills, SpanParameters.and("symbol", "order_id", "firm", MIN_SEQUENCE));
         getOfFirm(account + "ledger", history::ledger, SpanParameters.and("asset", "firm", "balances", MIN_SEQUENCE));
+        get(account + "withdrawal-limit", new WithdrawalLimitEndpoint(history.core())::get, "asset", MIN_SEQUENCE);
         final StatementEndpoints statements = new StatementEndpoints(history.core());
         getOfFirm(account + "statement", statements::json, Period.and("asset", "firm", MIN_SEQUENCE));
         getOfFirm(account + "balances.csv", statements::file, Period.and("asset", "firm", MIN_SEQUENCE));

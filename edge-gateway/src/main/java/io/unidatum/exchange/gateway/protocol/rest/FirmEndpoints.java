@@ -116,8 +116,17 @@ record FirmEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> transfer(final ApiRequest request) {
-        final CommandOrigin origin = request.origin(Access.TRADE);
+        final CommandOrigin origin = core.commands().withFixedDeadline(request.origin(Access.TRADE));
         final FirmRequestParser.Transfer wanted = FirmRequestParser.transfer(request.json());
+        if (!request.hasIdempotencyKey()) {
+            return send(origin, wanted);
+        }
+        return core.earlierPayments().transfer(origin, wanted).thenCompose(earlier -> earlier.map(
+                        first -> CompletableFuture.completedFuture(transferred(first, true)))
+                .orElseGet(() -> send(origin, wanted)));
+    }
+
+    private CompletableFuture<Reply> send(final CommandOrigin origin, final FirmRequestParser.Transfer wanted) {
         return core.readModel()
                 .asset(origin.account(), wanted.asset(), core.readWait())
                 .thenCompose(assetId -> core.commands().transfer(origin, assetId, wanted))
@@ -132,8 +141,13 @@ record FirmEndpoints(Core core) {
                             wanted.asset(),
                             wanted.amount(),
                             receipt.timeNs());
-                    return new Reply(201, done.toJson().put("sequence", receipt.sequence()), receipt.replayed(), 0);
+                    return transferred(done, receipt.replayed());
                 });
+    }
+
+    /** A transfer's id is the sequence of its debit, and its credit is the next event. */
+    private static Reply transferred(final TransferRow transfer, final boolean isReplayed) {
+        return new Reply(201, transfer.toJson().put("sequence", transfer.id() + 1), isReplayed, 0);
     }
 
     /**

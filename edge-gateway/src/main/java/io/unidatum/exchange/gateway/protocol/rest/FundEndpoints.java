@@ -12,16 +12,20 @@ import io.unidatum.exchange.gateway.core.account.FundFacts;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.auth.SessionTokens;
+import io.unidatum.exchange.gateway.core.history.KeyedPayments;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin;
 import io.unidatum.exchange.gateway.core.orders.Receipt;
+import io.unidatum.exchange.gateway.core.orders.WithdrawalForm;
 import io.unidatum.exchange.gateway.core.orders.WithdrawalParser;
 import io.unidatum.exchange.gateway.core.orders.WithdrawalRequest;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.AccountLedger;
+import io.unidatum.exchange.gateway.protocol.ledger.Destinations;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
 import io.unidatum.exchange.gateway.protocol.people.WithdrawalGuard;
 import io.unidatum.exchange.runtime.QrCodes;
+import io.unidatum.exchange.runtime.bank.Beneficiaries;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.util.Locale;
 import java.util.Set;
@@ -39,6 +43,7 @@ final class FundEndpoints {
     private final Core core;
     private final AccountLedger ledger;
     private final KnownNetworks networks;
+    private final Destinations destinations;
     private final WithdrawalGuard guard;
 
     FundEndpoints(
@@ -47,6 +52,7 @@ final class FundEndpoints {
         this.core = core;
         this.ledger = new AccountLedger(client, core.readModel(), core.readWait());
         this.networks = networks;
+        this.destinations = new Destinations(core, client, networks);
     }
 
     CompletableFuture<Reply> assets(final ApiRequest request) {
@@ -56,20 +62,43 @@ final class FundEndpoints {
     }
 
     CompletableFuture<Reply> withdraw(final ApiRequest request) {
-        final CommandOrigin origin = request.origin(Access.WITHDRAW);
+        final CommandOrigin origin = core.commands().withFixedDeadline(request.origin(Access.WITHDRAW));
         final SessionTokens.Session session = request.session();
         final ObjectNode body = request.json();
-        return networks.get().thenCompose(known -> {
-            final WithdrawalRequest withdrawal = WithdrawalParser.parse(body, known);
-            return FundFacts.withdrawnAssetId(
+        final WithdrawalForm form = WithdrawalParser.parse(body);
+        if (!request.hasIdempotencyKey()) {
+            return send(origin, form, session, body);
+        }
+        // The lookup comes first, because a check that the first attempt has passed may fail by now.
+        return networks.get()
+                .thenCompose(known -> core.earlierPayments().withdrawal(origin, form, known))
+                .thenCompose(earlier -> earlier.map(first -> CompletableFuture.completedFuture(repeated(form, first)))
+                        .orElseGet(() -> send(origin, form, session, body)));
+    }
+
+    private Reply repeated(final WithdrawalForm form, final KeyedPayments.Withdrawal first) {
+        final ObjectNode json = FundFacts.withdrawal(first.asset(), first.view(), networks.now());
+        final String beneficiary = Beneficiaries.normalise(form.payee().beneficiary());
+        return new Reply(201, beneficiary.isEmpty() ? json : json.put("beneficiary", beneficiary), true, 0);
+    }
+
+    private CompletableFuture<Reply> send(
+            final CommandOrigin origin,
+            final WithdrawalForm form,
+            final SessionTokens.Session session,
+            final ObjectNode body) {
+        return destinations.rules(origin.account(), form.asset()).thenCompose(rules -> {
+            final WithdrawalRequest withdrawal = form.normalise(rules);
+            return destinations
+                    .check(rules, withdrawal)
+                    .thenCompose(passed -> FundFacts.withdrawnAssetId(
                             core.readModel(),
                             origin.account(),
                             core.readWait(),
                             withdrawal.asset(),
-                            withdrawal.beneficiary())
+                            withdrawal.beneficiary()))
                     .thenCompose(assetId -> guard.check(session, origin.requestId(), withdrawal, body)
-                            .thenCompose(earlier -> earlier.map(CompletableFuture::completedFuture)
-                                    .orElseGet(() -> core.commands().withdraw(origin, assetId, withdrawal))))
+                            .thenCompose(confirmed -> core.commands().withdraw(origin, assetId, withdrawal)))
                     .thenCompose(receipt -> created(origin.account(), withdrawal, receipt));
         });
     }
@@ -125,18 +154,7 @@ final class FundEndpoints {
     CompletableFuture<Reply> withdrawal(final ApiRequest request) {
         final Caller caller = request.reader();
         final long id = request.idInPath("id", "INVALID_WITHDRAWAL_ID", "a withdrawal id");
-        return ledger.get(
-                        caller.account(),
-                        request.minSequence(),
-                        "/internal/withdrawals/" + id + "?account=" + account(caller))
-                .thenApply(json -> {
-                    final JsonNode list = json.path("withdrawals");
-                    if (list.size() != 1 || !(list.get(0) instanceof ObjectNode found)) {
-                        throw new ApiException(
-                                404, "UNKNOWN_WITHDRAWAL", "your account has no withdrawal with this id");
-                    }
-                    return Reply.ok(found.put("account", account(caller)));
-                });
+        return ledger.withdrawal(caller.account(), request.minSequence(), id).thenApply(Reply::ok);
     }
 
     CompletableFuture<Reply> deposits(final ApiRequest request) {
@@ -190,7 +208,7 @@ final class FundEndpoints {
                         .put("reference", CustomerReference.of(account))));
     }
 
-    private static String requiredAsset(final ApiRequest request) {
+    static String requiredAsset(final ApiRequest request) {
         final String asset = request.query("asset");
         if (asset == null) {
             throw ApiError.badRequest("MISSING_FIELD", "give the asset: ?asset=DEC");

@@ -12,12 +12,13 @@ import io.unidatum.exchange.gateway.core.orders.WithdrawalParser;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** REST endpoints for historical data. Thread safe. */
-record HistoryEndpoints(Core core) {
+record HistoryEndpoints(Core core, KnownNetworks networks) {
     private static final int DEFAULT_CANDLES = 500;
     private static final int DEFAULT_ROWS = 100;
 
@@ -102,8 +103,8 @@ record HistoryEndpoints(Core core) {
                                 entry -> entry(entry, includesFirm, balances.get(entry)))));
     }
 
-    private static ObjectNode entry(final LedgerEntry entry, final boolean includesFirm, final Long balance) {
-        final ObjectNode json = entry.toJson();
+    private ObjectNode entry(final LedgerEntry entry, final boolean includesFirm, final Long balance) {
+        final ObjectNode json = entry.toJson(networks.now());
         if (includesFirm) {
             json.put("account", Long.toUnsignedString(entry.account()));
         }

@@ -27,9 +27,9 @@ import java.util.function.Function;
 record ListingSiteData(Core core) {
     /** A market and its ticker in the exchange's own format. */
     record Ticker(InstrumentInfo market, JsonNode json) {
-        /** Returns a field of the ticker. Both sites require a decimal, so a price that does not exist is 0. */
+        /** Returns a field of the ticker; null for a price that does not exist, because a site would show 0 as one. */
         String decimal(final String field) {
-            return json.hasNonNull(field) ? json.get(field).textValue() : "0";
+            return json.get(field).textValue();
         }
     }
 

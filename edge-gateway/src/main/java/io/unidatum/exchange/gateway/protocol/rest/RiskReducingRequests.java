@@ -9,6 +9,7 @@ import io.vertx.ext.web.RoutingContext;
 final class RiskReducingRequests {
     private static final String BATCH = "/api/v1/orders/batch";
     private static final String QUOTES = "/api/v1/quotes/";
+    private static final String WITHDRAWALS = "/api/v1/account/withdrawals/";
 
     private RiskReducingRequests() {}
 
@@ -17,7 +18,10 @@ final class RiskReducingRequests {
         final String path = ctx.normalizedPath();
         return switch (ctx.request().method().name()) {
             case "DELETE" ->
-                path.startsWith("/api/v1/orders") || path.startsWith(QUOTES) || path.startsWith("/api/v3/");
+                path.startsWith("/api/v1/orders")
+                        || path.startsWith(QUOTES)
+                        || path.startsWith(WITHDRAWALS)
+                        || path.startsWith("/api/v3/");
             case "POST" ->
                 path.startsWith(BATCH)
                         || path.startsWith("/api/v1/account/kill-switch")

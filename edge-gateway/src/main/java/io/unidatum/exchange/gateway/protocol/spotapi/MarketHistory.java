@@ -49,7 +49,7 @@ final class MarketHistory {
         final Parameters parameters = request.parameters();
         final InstrumentInfo instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
-        final Span span = span(parameters, limit);
+        final Span span = span(parameters, "fromId", limit);
         parameters.rejectUnknown();
         final var found = span.equals(Span.newest(limit))
                 ? aggregates.latest(instrument, limit)
@@ -109,11 +109,11 @@ final class MarketHistory {
     }
 
     /**
-     * Consumes fromId, startTime and endTime. With a lower bound, the span selects the oldest rows; otherwise the
+     * Consumes the first id, startTime and endTime. With a lower bound, the span selects the oldest rows; otherwise the
      * newest.
      */
-    static Span span(final Parameters parameters, final int limit) {
-        final long fromId = parameters.number("fromId", -1, 0);
+    static Span span(final Parameters parameters, final String idName, final int limit) {
+        final long fromId = parameters.number(idName, -1, 0);
         final long fromMs = parameters.time("startTime");
         final long toMs = parameters.time("endTime");
         Span span = Span.newest(limit);

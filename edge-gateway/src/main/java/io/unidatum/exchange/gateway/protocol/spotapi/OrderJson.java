@@ -113,13 +113,14 @@ public final class OrderJson {
         json.put("type", SpotEnums.of(order.type(), terms.postOnly()));
         json.put("side", order.side().name());
         if (terms.stopPrice() != 0) {
-            json.put("stopPrice", Decimals.text(terms.stopPrice()));
+            json.put("stopPrice", Decimals.text(SpotEnums.stopPrice(terms)));
         }
         if (terms.displayQuantity() != 0) {
             json.put("icebergQty", Decimals.text(terms.displayQuantity()));
         }
         if (terms.trailingRate() != 0) {
             json.put("trailingDelta", terms.trailingBips());
+            json.set("trailingTime", Timestamp.of(order.createdNs()));
         }
         json.put("selfTradePreventionMode", SpotEnums.of(terms.prevention()));
     }

@@ -129,7 +129,7 @@ public final class Parameters {
     }
 
     /** Consumes a whole number; {@code absent} if it was not sent. */
-    long number(final String name, final long absent, final long min) {
+    public long number(final String name, final long absent, final long min) {
         final String value = text(name);
         if (value == null) {
             return absent;
@@ -206,8 +206,20 @@ public final class Parameters {
                 : many.stream().map(instruments::require).distinct().toList();
     }
 
+    /** Discards the signing parameters, which some clients also send where nothing is signed. */
+    public void skipSigning() {
+        text("signature");
+        text("timestamp");
+        text("recvWindow");
+    }
+
+    /** Treats empty parameters as absent, so that a cancel does not fail over one that says nothing. */
+    public void skipEmpty() {
+        values.values().removeIf(String::isEmpty);
+    }
+
     /** Rejects the request if any parameter has not been consumed. */
-    void rejectUnknown() {
+    public void rejectUnknown() {
         if (!values.isEmpty()) {
             final String name = values.keySet().iterator().next();
             throw ApiError.badRequest(

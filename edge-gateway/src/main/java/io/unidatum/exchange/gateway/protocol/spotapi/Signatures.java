@@ -56,11 +56,13 @@ public final class Signatures {
             final long notBeforeMs) {
         final String signature = parameters.text("signature");
         final String timestamp = parameters.text("timestamp");
-        final long windowMs = windowMs(parameters.text("recvWindow"), MAX_SIGNED_WINDOW_MS);
+        final String window = parameters.text("recvWindow");
+        // A cancel must not fail over a window that is capped anyway.
+        final long windowMs = windowMs(window, mayBeLate ? Long.MAX_VALUE : MAX_SIGNED_WINDOW_MS);
         if (apiKey == null && signature == null) {
             return new Signed(
                     testAccounts.caller(null),
-                    timestamp == null ? RequestTime.notBefore(notBeforeMs) : timeOf(timestamp, windowMs));
+                    timestamp == null ? untimed(window, notBeforeMs) : timeOf(timestamp, windowMs));
         }
         if (!Digits.areOnly(apiKey, 20)) {
             throw new ApiException(401, "INVALID_CREDENTIALS", "the API key must be one of this exchange's: a number");
@@ -91,7 +93,7 @@ public final class Signatures {
         final String timestamp = parameters.text("timestamp");
         final String window = parameters.text("recvWindow");
         if (timestamp == null) {
-            return RequestTime.notBefore(notBeforeMs);
+            return untimed(window, notBeforeMs);
         }
         final RequestTime time = timeOf(timestamp, windowMs(window, Long.MAX_VALUE));
         if (operation.reducesRisk() && time.epochMs() < RequestTime.EARLIEST_MS) {
@@ -144,6 +146,13 @@ public final class Signatures {
         return texts.stream()
                 .map(text -> Hmac.of(secret, text.getBytes(StandardCharsets.UTF_8)))
                 .anyMatch(expected -> MessageDigest.isEqual(expected, given));
+    }
+
+    /** Without a timestamp, the window begins when the request can first have arrived. */
+    private static RequestTime untimed(final String window, final long notBeforeMs) {
+        return window == null
+                ? RequestTime.notBefore(notBeforeMs)
+                : new RequestTime(notBeforeMs, windowMs(window, Long.MAX_VALUE), false, notBeforeMs);
     }
 
     private static RequestTime timeOf(final String text, final long windowMs) {

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CancelReason;
@@ -83,6 +84,14 @@ public final class SpotEnums {
             case DECREMENT_AND_CANCEL -> "DECREMENT";
             default -> "EXPIRE_TAKER";
         };
+    }
+
+    /**
+     * Returns an order's stopPrice. For a trailing stop, Binance means by it the price at which the order begins to
+     * trail. That is 0 here, because every order trails from the start.
+     */
+    public static long stopPrice(final OrderSpec terms) {
+        return terms.type() == OrderType.TRAILING_STOP ? 0 : terms.stopPrice();
     }
 
     /** Returns the name of an order type. Trailing stops are reported as STOP_LOSS. */

@@ -80,10 +80,10 @@ public final class SpotMarketJson {
                 .toPlainString();
     }
 
-    /** Formats the 24-hour volume-weighted average price. */
+    /** Formats the 24-hour volume-weighted average price, or the last price if there were no trades. */
     public static String averagePrice(final FeedMessage.Ticker ticker) {
         return ticker.volume().signum() == 0
-                ? Decimals.text(0)
+                ? Decimals.text(ticker.lastPrice())
                 : new BigDecimal(ticker.quoteVolume())
                         .divide(new BigDecimal(ticker.volume()), Decimal8.DECIMALS, RoundingMode.HALF_UP)
                         .toPlainString();

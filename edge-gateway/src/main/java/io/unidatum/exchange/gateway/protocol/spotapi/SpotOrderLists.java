@@ -113,9 +113,22 @@ record SpotOrderLists(Core core, IdempotentOrders once, SpotOrderQueries orders,
 
     CompletableFuture<JsonNode> all(final Request request) {
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
-        final Span span = MarketHistory.span(request.parameters(), limit);
+        // The limit counts lists, so it must not bound the orders among which they are found.
+        final Span span = MarketHistory.span(request.parameters(), "fromId", TradingHistory.MAX_ROWS);
         request.parameters().rejectUnknown();
-        return orders.past(request.account(), 0, span).thenCompose(this::lists);
+        return orders.past(request.account(), 0, span).thenCompose(found -> lists(within(span, limit, found)));
+    }
+
+    /** Returns the orders of the span's first or last lists, without a list that began before the span's first id. */
+    private static List<OrderRecord> within(final Span span, final int limit, final List<OrderRecord> found) {
+        final List<List<OrderRecord>> lists = OrderListJson.pairs(found).stream()
+                .filter(list -> OrderJson.listId(list.get(0)) >= span.fromId())
+                .toList();
+        return lists.stream()
+                .skip(span.oldestFirst() ? 0 : Math.max(0, lists.size() - limit))
+                .limit(limit)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns all orders of a list, sorted by id. */

@@ -56,10 +56,9 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
         final Parameters parameters = request.parameters();
         final InstrumentInfo instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
-        final long fromId = parameters.number("orderId", -1, 0);
-        final Span times = MarketHistory.span(parameters, limit);
+        final Span span = MarketHistory.span(parameters, "orderId", limit);
         parameters.rejectUnknown();
-        return past(request.account(), instrument.instrumentId(), fromId < 0 ? times : times.startingAt(fromId))
+        return past(request.account(), instrument.instrumentId(), span)
                 .thenApply(orders -> Json.array(orders, OrderJson::found));
     }
 
@@ -68,7 +67,7 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
         final InstrumentInfo instrument = parameters.market(core.instruments());
         final int limit = parameters.limit(500, TradingHistory.MAX_ROWS);
         final long orderId = parameters.number("orderId", -1, 0);
-        final Span span = MarketHistory.span(parameters, limit);
+        final Span span = MarketHistory.span(parameters, "fromId", limit);
         parameters.rejectUnknown();
         if (orderId == 0) {
             // No order has id 0, but the filter would treat it as a wildcard.

@@ -303,7 +303,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 : request.turn().afterEarlier(() -> lookUp(request, target, needed));
     }
 
-    /** The checks are skipped if the order is not in the read model yet. */
+    /** An order that the read model does not have is left to the cluster. */
     private CompletableFuture<OrderRef> lookUp(
             final Request request, final SpotTarget target, final OrderStatus needed) {
         final long account = request.account();
@@ -311,9 +311,12 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
         if (name.orderId() != 0 && needed == OrderStatus.NULL_VAL && target.clientOrderId() == null) {
             return CompletableFuture.completedFuture(name);
         }
-        final CompletableFuture<OrderRecord> lookup = name.orderId() != 0
+        // A restriction is judged here, so the read model must show what the cluster has executed so far.
+        final CompletableFuture<?> caughtUp =
+                needed == OrderStatus.NULL_VAL ? CompletableFuture.completedFuture(null) : catchUp(account);
+        final CompletableFuture<OrderRecord> lookup = caughtUp.thenCompose(done -> name.orderId() != 0
                 ? core.readModel().orderNow(account, name.orderId(), "")
-                : aliases.findNow(account, name.clientOrderId());
+                : aliases.findNow(account, name.clientOrderId()));
         return lookup.thenCompose(known -> {
             if (known == null) {
                 return CompletableFuture.completedFuture(name);
@@ -335,6 +338,11 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
                 return OrderRef.of(known.orderId());
             });
         });
+    }
+
+    private CompletableFuture<?> catchUp(final long account) {
+        final ReadModel readModel = core.readModel();
+        return readModel.journalEnd().thenCompose(end -> readModel.query(account, end, core.readWait(), view -> end));
     }
 
     private static OrderStatus requiredStatus(final String restriction) {

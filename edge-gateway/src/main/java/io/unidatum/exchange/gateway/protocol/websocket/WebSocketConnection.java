@@ -187,9 +187,7 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
         if (error.retryAfterSeconds() > 0) {
             json.put("retry_after", error.retryAfterSeconds());
         }
-        if (error.clientOrderId() != null) {
-            json.put("client_order_id", error.clientOrderId());
-        }
+        error.putDetails(json);
         if (messageId != null) {
             json.set("id", messageId);
         }

@@ -44,6 +44,18 @@ class FeedDecoderTest {
     }
 
     @Test
+    void shouldGiveAnOlderPublishersQuietDayTheLastPrice() {
+        final TickerEncoder ticker = new TickerEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .lastPrice(104)
+                .status(InstrumentStatus.OPEN);
+
+        assertThat((FeedMessage.Ticker) decode(ticker).get(0))
+                .extracting(FeedMessage.Ticker::openPrice, FeedMessage.Ticker::highPrice, FeedMessage.Ticker::lowPrice)
+                .containsOnly(104L);
+    }
+
+    @Test
     void shouldTakeHeartbeatsButNoTrades() {
         assertThat(decode(new FeedHeartbeatEncoder()
                         .wrapAndApplyHeader(buffer, 0, header)

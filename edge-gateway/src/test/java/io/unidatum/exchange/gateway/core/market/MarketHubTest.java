@@ -239,6 +239,31 @@ class MarketHubTest {
     }
 
     @Test
+    void shouldNotDescribeAMarketAsNeverTradedWhenNoPublisherReportsItsFirstTrade() {
+        hub.onMessages(List.of(new FeedMessage.Restart(1, 0, List.of()), snapshot()));
+        assertThat(answers.ticker(DEC_USD).get("last_price").isNull()).isTrue();
+
+        hub.onMessages(List.of(trade(1)));
+        assertThatThrownBy(() -> answers.ticker(DEC_USD)).hasMessageContaining("MARKET_DATA_UNAVAILABLE");
+        assertThatThrownBy(() -> answers.tickers(List.of(DEC_USD))).hasMessageContaining("MARKET_DATA_UNAVAILABLE");
+        assertThat(answers.bestPrices(List.of(DEC_USD))).hasSize(1);
+
+        hub.onMessages(List.of(new FeedMessage.Ticker(
+                1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, BigInteger.ZERO, BigInteger.ZERO, 0, InstrumentStatus.OPEN)));
+        assertThatThrownBy(() -> answers.ticker(DEC_USD))
+                .as("the last ticker of a publisher that stopped before the trade")
+                .hasMessageContaining("MARKET_DATA_UNAVAILABLE");
+    }
+
+    @Test
+    void shouldServeTheTickerWhileARunningPublisherIsAboutToReportTheFirstTrade() {
+        hub.onMessages(List.of(new FeedMessage.Restart(1, 0, List.of()), snapshot(), trade(1)));
+        hub.onMessages(List.of(new FeedMessage.Heartbeat(0, 0)));
+
+        assertThat(answers.ticker(DEC_USD).has("stale")).isFalse();
+    }
+
+    @Test
     void shouldTrackTheSequenceFromWhichItsTradesAreComplete() {
         hub.onMessages(List.of(new FeedMessage.Progress(40), new FeedMessage.Restart(1, 0, List.of()), snapshot()));
         for (int i = 1; i <= MarketHub.MAX_TRADES; i++) {

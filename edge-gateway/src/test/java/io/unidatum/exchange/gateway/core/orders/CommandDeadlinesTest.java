@@ -41,6 +41,17 @@ class CommandDeadlinesTest {
     }
 
     @Test
+    void shouldKeepAFixedDeadlineWhenThisMachinesClockFallsBehind() {
+        final RequestTime time = RequestTime.ofClient(nowMs);
+        final long fixed = deadlines.ofOrder(time);
+        final CommandDeadlines afterPause =
+                new CommandDeadlines(() -> clusterNs + 60_000 * MILLI, () -> AHEAD_MS + 60_000, () -> 0, () -> version);
+
+        assertThat(afterPause.ofOrder(time, fixed)).isEqualTo(fixed);
+        assertThat(deadlines.ofOrder(time, afterPause.ofOrder(time))).isEqualTo(fixed);
+    }
+
+    @Test
     void shouldStartTheDeadlineAtTheClientsTimeAndCapItsWindow() {
         assertThat(ValidUntil.deadlineNs(deadlines.ofOrder(RequestTime.ofClient(nowMs - 3_000, 60_000))))
                 .isEqualTo(clusterNs + 17_000 * MILLI);

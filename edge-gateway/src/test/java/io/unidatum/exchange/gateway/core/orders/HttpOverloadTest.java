@@ -189,7 +189,7 @@ class HttpOverloadTest {
             return true;
         });
         final OrderService orders = new OrderService(new OrderParser(instruments), null, null, null);
-        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, rateLimit);
+        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, rateLimit);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);
         return new RestVerticle(
                 new HttpSettings(HOST, 0, new GatewayLimits(), List.of(), TlsFiles.NONE, "test", false),

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.core.destination.DestinationRules;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.runtime.bank.Beneficiaries;
@@ -95,8 +97,9 @@ class WithdrawalParserTest {
     }
 
     private static WithdrawalRequest parse(final String json) {
-        return WithdrawalParser.parse(
-                Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), AssetNetworks.NOT_LOADED);
+        final WithdrawalForm form =
+                WithdrawalParser.parse(Json.parseObject(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        return form.normalise(new DestinationRules(new AssetView(1, form.asset()), AssetNetworks.NOT_LOADED, null));
     }
 
     private static void refused(final String code, final String json) {

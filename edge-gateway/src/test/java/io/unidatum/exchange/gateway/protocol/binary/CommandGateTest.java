@@ -65,7 +65,7 @@ class CommandGateTest {
 
     @ParameterizedTest
     @ValueSource(
-            ints = {0, 1, 2, 3, 4, 6, 18, 20, 22, 30, 33, 34, 36, 37, 38, 39, 41, 45, 47, 48, 99, 100, 102, 65_535})
+            ints = {0, 1, 2, 3, 4, 6, 18, 20, 22, 29, 30, 33, 34, 36, 37, 38, 39, 41, 45, 47, 48, 99, 100, 102, 65_535})
     void shouldRefuseCommandsThatTradersMustNotSend(final int templateId) {
         final RequestWithdrawalEncoder encoder =
                 new RequestWithdrawalEncoder().wrapAndApplyHeader(buffer, OFFSET, new MessageHeaderEncoder());

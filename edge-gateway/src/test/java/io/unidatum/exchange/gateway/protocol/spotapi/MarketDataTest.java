@@ -21,8 +21,10 @@ import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +45,7 @@ class MarketDataTest {
         final InstrumentDirectory instruments = new InstrumentDirectory();
         instruments.replace(List.of(instrument(1, "DEC/USD"), instrument(2, "NEW/USD")));
         final Markets markets = new Markets(hub, Runnable::run);
-        return new Core(null, instruments, null, null, null, history, null, markets, null, null, null);
+        return new Core(null, instruments, null, null, null, history, null, markets, null, null, null, null);
     }
 
     private static InstrumentInfo instrument(final int id, final String symbol) {
@@ -131,6 +133,48 @@ class MarketDataTest {
             assertThat(ask(question, "").findValuesAsText("symbol")).containsExactly("DECUSD");
             assertThat(ask(question, "symbol=DECUSD").get("symbol").asText()).isEqualTo("DECUSD");
         }
+    }
+
+    @Test
+    void shouldShowNoChangeAndNoPriceOfZeroAfterADayWithoutTrades() {
+        final long price = 104 * Decimal8.ONE;
+        knows(hub, 1);
+        hub.onMessages(List.of(new FeedMessage.Ticker(
+                1,
+                1,
+                1,
+                0,
+                0,
+                0,
+                0,
+                price,
+                1,
+                price,
+                price,
+                price,
+                BigInteger.ZERO,
+                BigInteger.ZERO,
+                0,
+                InstrumentStatus.OPEN)));
+
+        final JsonNode ticker = ask(new LiveMarketData(core)::day, "symbol=DECUSD");
+
+        assertThat(ticker.get("priceChange").asText()).isEqualTo("0.00000000");
+        assertThat(List.of("prevClosePrice", "openPrice", "highPrice", "lowPrice", "weightedAvgPrice"))
+                .allSatisfy(field -> assertThat(ticker.get(field).asText()).isEqualTo("104.00000000"));
+    }
+
+    @Test
+    void shouldRefuseAListOfTickersRatherThanLeaveOutAMarketForLackOfAPublisher() {
+        final LiveMarketData present = new LiveMarketData(core);
+        knows(hub, 1);
+        knows(hub, 2);
+        hub.onMessages(List.of(new FeedMessage.Trade(1, 2, 1, 100, 1, Side.BUY, 1)));
+        assertThatThrownBy(() -> ask(present::price, "")).hasMessageContaining("no market data yet");
+
+        hub.onMessages(List.of(new FeedMessage.Heartbeat(0, 0)));
+
+        assertThat(ask(present::price, "").findValuesAsText("symbol")).containsExactly("NEWUSD");
     }
 
     /** An in-memory list of trades, oldest first, that is queried like the database. */

@@ -127,6 +127,7 @@ final class AdministrationEventApplier {
     void onInstrumentTerms(final InstrumentTermsChangedDecoder terms) {
         final InstrumentView view = changes.bookChanged(terms.instrumentId(), terms.instrumentSequence());
         if (view != null) {
+            state.trailing.onTickChange(view, terms.tickSize());
             view.terms(terms.tickSize(), terms.lotSize(), terms.minNotional());
             changes.listener.onInstrument(view);
         }

@@ -123,6 +123,7 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
     @Override
     public void onCommandEnd(final long lastSequence) {
         state.sequence = lastSequence;
+        state.trailing.endExecution();
         betweenCommands = true;
         events.listener().onCommandEnd(lastSequence);
         // Trim the cache last, so that listeners can still look up the orders that this command has closed.

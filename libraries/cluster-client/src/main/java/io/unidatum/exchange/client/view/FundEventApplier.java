@@ -4,6 +4,7 @@ import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -52,6 +53,9 @@ final class FundEventApplier {
                     balance.amount(),
                     changes.time,
                     changes.sequence));
+        } else if (balance.kind() == BalanceChangeKind.ADJUSTMENT) {
+            // It may be the debit of a lost withdrawal, which the lookup of an idempotency key must see.
+            account.fundsSequence(changes.sequence);
         }
     }
 
@@ -75,6 +79,11 @@ final class FundEventApplier {
         changes.state.put(withdrawal);
         changes.setBalance(requested.account(), requested.assetId(), requested.available(), requested.held());
         changes.listener.onWithdrawal(withdrawal);
+    }
+
+    /** Only the ledger keeps the request, because a snapshot does not have it. */
+    void onCancelRequested(final WithdrawalCancelRequestedDecoder cancel) {
+        changes.accountChanged(cancel.account(), cancel.accountSequence()).fundsSequence(changes.sequence);
     }
 
     void onEnded(final WithdrawalEndedDecoder ended) {

@@ -115,7 +115,7 @@ public final class InstrumentView {
         return maxOrderQuantity;
     }
 
-    /** Maximum distance from the best price at which market orders may trade, in parts per million. */
+    /** How far market orders may trade beyond the best or reference price, in parts per million. */
     public int protectionBand() {
         return protectionBand;
     }

@@ -2,7 +2,10 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
+import io.unidatum.exchange.protocol.TrailingRules;
 import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
@@ -74,8 +77,21 @@ final class OrderEventApplier {
                 // not show which exits are exempt, so treat the charged API key as unknown.
                 order.chargedKey(0);
             }
+            if (order.orderType() == OrderType.TRAILING_STOP) {
+                startTrailing(order);
+            }
             touched(order);
         }
+    }
+
+    private void startTrailing(final OrderView order) {
+        final InstrumentView instrument = state.instruments.get(order.instrumentId());
+        if (instrument == null) {
+            return;
+        }
+        final long tickSize = instrument.tickSize();
+        final long peakTicks = TrailingRules.firstPeak(order.side() == Side.BUY, instrument.lastPrice(), tickSize);
+        state.trailing.add(instrument, order, peakTicks * tickSize);
     }
 
     void onCancelled(final OrderCancelledDecoder cancelled) {
@@ -84,6 +100,9 @@ final class OrderEventApplier {
         final OrderView order = state.orders.get(cancelled.orderId());
         if (order != null) {
             order.cancel(cancelled.status(), cancelled.reason());
+            if (cancelled.stopPrice() != OrderCancelledDecoder.stopPriceNullValue()) {
+                order.stopPrice(cancelled.stopPrice());
+            }
             order.touched(changes.time, changes.sequence);
             state.close(order);
             changes.listener.onOrder(order);
@@ -110,7 +129,7 @@ final class OrderEventApplier {
             }
             order.terms(amended.newPrice(), amended.newQuantity(), amended.newLeaves());
             if (amended.newStopPrice() != OrderAmendedDecoder.newStopPriceNullValue()) {
-                order.stopPrice(amended.newStopPrice());
+                amendStopPrice(order, amended.newStopPrice());
             }
             touched(order);
         }
@@ -118,10 +137,20 @@ final class OrderEventApplier {
                 amended.account(), amended.instrumentId(), amended.side(), amended.available(), amended.held());
     }
 
+    private void amendStopPrice(final OrderView order, final long stopPrice) {
+        if (order.orderType() == OrderType.TRAILING_STOP
+                && stopPrice != order.specialTerms().stopPrice()) {
+            // The state machine has already moved the trigger, so the execution before this event is over.
+            state.trailing.endExecution();
+        }
+        order.stopPrice(stopPrice);
+    }
+
     void onTriggered(final OrderTriggeredDecoder triggered) {
         changes.accountChanged(triggered.account(), triggered.accountSequence());
         final OrderView order = state.orders.get(triggered.orderId());
         if (order != null) {
+            state.trailing.remove(order);
             order.trigger(triggered.stopPrice(), triggered.price(), changes.time);
             touched(order);
         }

@@ -173,6 +173,10 @@ public final class OrderView extends RestingOrder {
         return OrderFlagsDecoder.persistent(flags);
     }
 
+    public boolean shrinks() {
+        return OrderFlagsDecoder.shrinks(flags);
+    }
+
     public boolean keepOnDisconnect() {
         return OrderFlagsDecoder.keepOnDisconnect(flags);
     }

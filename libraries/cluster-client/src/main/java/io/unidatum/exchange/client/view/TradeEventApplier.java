@@ -25,6 +25,7 @@ final class TradeEventApplier {
         final InstrumentView traded = changes.bookChanged(trade.instrumentId(), trade.instrumentSequence());
         changes.accountChanged(trade.makerAccount(), trade.makerAccountSequence());
         changes.accountChanged(trade.takerAccount(), trade.takerAccountSequence());
+        state.trailing.onTrade(trade);
         final Side takerSide = trade.takerSide();
         final Side makerSide = takerSide == Side.BUY ? Side.SELL : Side.BUY;
         onFill(

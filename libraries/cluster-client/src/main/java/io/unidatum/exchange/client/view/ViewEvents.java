@@ -37,6 +37,7 @@ import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -266,6 +267,11 @@ final class ViewEvents implements EventListener {
     @Override
     public void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
         administration.onVolumeTier(event);
+    }
+
+    @Override
+    public void onWithdrawalCancelRequested(final WithdrawalCancelRequestedDecoder event) {
+        funds.onCancelRequested(event);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.common.OrderPlace;
+import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
@@ -258,6 +259,12 @@ final class ViewImage {
         }
         view.touched(state.time, state.sequence);
         state.open(view);
+        if (order.orderType() == OrderType.TRAILING_STOP && order.place() == OrderPlace.WAITING) {
+            final InstrumentView market = state.instruments.get(view.instrumentId());
+            if (market != null) {
+                state.trailing.add(market, view, order.trailingPeak());
+            }
+        }
     }
 
     private void onListed(final ListedOrderStateDecoder part) {

@@ -38,6 +38,7 @@ final class ViewState {
     final ShardedMap<OrderView> orders = new ShardedMap<>();
     final BookBuilder<Book> books = new BookBuilder<>(Book::new, orders::get);
     final ClientIdIndex ordersByClientId = new ClientIdIndex();
+    final TrailingTriggers trailing = new TrailingTriggers();
     final ShardedMap<AccountView> accounts = new ShardedMap<>();
     private final long[] counts = new long[Resource.values().length];
     Capacity capacity = Capacity.MAXIMUM;
@@ -73,6 +74,7 @@ final class ViewState {
         books.clear();
         orders.clear();
         ordersByClientId.clear();
+        trailing.clear();
         accounts.clear();
         history.clear();
         Arrays.fill(counts, 0);
@@ -209,6 +211,7 @@ final class ViewState {
 
     void close(final OrderView order) {
         count(Resource.ORDERS, -1);
+        trailing.remove(order);
         final OrderCacheEntry entry = historyOf(order);
         history.touch(entry, entry.size());
         final OrderView excess = accountOf(order.account()).close(order, maxClosedOrders);

@@ -24,7 +24,7 @@ class PackedFramesTest {
 
     @BeforeEach
     void trade() {
-        new GroupedHistory(1, collect(single), collect(grouped))
+        new GroupedHistory(2, collect(single), collect(grouped))
                 .withLargeCommand()
                 .run(20);
     }

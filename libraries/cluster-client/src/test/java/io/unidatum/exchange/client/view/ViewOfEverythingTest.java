@@ -34,14 +34,25 @@ class ViewOfEverythingTest {
         Property.tries(5).check(seeds(), seed -> check(seed, 1));
     }
 
+    /** Most trailing stops live for only a few steps, so the other tests rarely see one that has moved. */
+    @Test
+    @Slow
+    void shouldMoveTrailingStopsAsTheStateMachineDoes() {
+        Property.tries(10).check(seeds(), seed -> check(seed, EncodingVersions.LAST, 200, 5));
+    }
+
     private static void check(final long seed, final int encodingVersion) {
+        check(seed, encodingVersion, 4, 150);
+    }
+
+    private static void check(final long seed, final int encodingVersion, final int rounds, final int steps) {
         final ExchangeView fromTheBeginning = new ExchangeView();
         final FrameDelivery events = new FrameDelivery();
         events.to(fromTheBeginning);
         final RandomHistory history = new RandomHistory(seed, encodingVersion, events);
         ExchangeView fromAnImage = null;
-        for (int i = 0; i < 4; i++) {
-            history.run(150);
+        for (int i = 0; i < rounds; i++) {
+            history.run(steps);
             final ExchangeView image = new ExchangeView();
             FrameDelivery.snapshot(history.machine(), image);
             assertThat(ViewText.of(fromTheBeginning)).isEqualTo(ViewText.of(image));

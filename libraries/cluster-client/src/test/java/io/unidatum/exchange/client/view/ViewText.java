@@ -4,7 +4,6 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.protocol.TradingVolume;
-import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,15 +98,11 @@ public final class ViewText {
                 + terms(view, order);
     }
 
-    /**
-     * Omits terms that may differ: a trailing stop's trigger moves without events, and an image omits a pair's closed
-     * leg.
-     */
+    /** Omits a pair's closed leg, as an image does. */
     private static OrderSpec terms(final ExchangeView view, final OrderView order) {
         final OrderSpec terms = order.specialTerms();
         final OrderView linked = view.order(terms.linkedOrderId());
         return terms.toBuilder()
-                .stopPrice(order.orderType() == OrderType.TRAILING_STOP && order.isWaiting() ? 0 : terms.stopPrice())
                 .linkedOrderId(linked != null && linked.isOpen() ? terms.linkedOrderId() : 0)
                 .build();
     }

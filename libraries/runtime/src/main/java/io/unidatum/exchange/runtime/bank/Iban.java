@@ -48,6 +48,22 @@ public final class Iban {
         return isIban ? iban : address;
     }
 
+    /** Whether a text without separators begins and is as long as an IBAN, in any letter case. */
+    public static boolean hasShape(final String text) {
+        return SHAPE.matcher(text).matches();
+    }
+
+    /** Whether a text without separators is an IBAN, in any letter case. */
+    public static boolean isValid(final String text) {
+        if (!hasShape(text)) {
+            return false;
+        }
+        final String iban = text.toUpperCase(Locale.ROOT);
+        final String country = iban.substring(0, 2);
+        final IbanFormat format = IbanFormat.of(country);
+        return (format == null ? COUNTRIES.contains(country) : format.fault(iban) == null) && Mod97.isValid(iban);
+    }
+
     private static boolean mayBeOfACoin(final String address, final boolean isToBank) {
         return COMPACT.matcher(address).matches()
                 && (!isToBank || MIXED_CASE.matcher(address).matches());

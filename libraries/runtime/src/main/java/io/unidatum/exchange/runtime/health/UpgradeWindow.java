@@ -8,12 +8,12 @@ import java.util.Optional;
  * version in use does not matter, because the data of any release opens at its own encoding version. Stateless.
  */
 public final class UpgradeWindow {
-    /** The newest encoding version of 0.4.0, the oldest release from which a rolling upgrade starts. */
-    public static final int MIN_KNOWN_VERSION = 11;
+    /** The newest encoding version of 0.6.0, the only release from which a rolling upgrade starts. */
+    public static final int MIN_KNOWN_VERSION = 13;
 
-    /** The deployments' scripts give the same advice. It names 0.4.0, which every earlier release can roll to. */
-    public static final String ADVICE = "A rolling upgrade starts from 0.4.0 or 0.5.0. Stop every process of the"
-            + " exchange before you upgrade, or upgrade to 0.4.0 first: see 'exchange manual upgrade#older-builds'";
+    /** The deployments' scripts give the same advice. */
+    public static final String ADVICE = "A rolling upgrade starts from 0.6.0. Stop every process of the"
+            + " exchange before you upgrade, or upgrade to 0.6.0 first: see 'exchange manual upgrade#older-builds'";
 
     private UpgradeWindow() {}
 

@@ -36,6 +36,7 @@ class ReadingKeyTest {
         {"DELETE", "/api/v1/quotes/DEC19-USD", null},
         {"POST", "/api/v1/account/cancel-all-after", "{\"timeout_ms\":0}"},
         {"POST", "/api/v1/account/kill-switch", "{}"},
+        {"DELETE", "/api/v1/account/withdrawals/1", null},
         {
             "POST",
             "/api/v1/account/withdrawals",
@@ -53,7 +54,7 @@ class ReadingKeyTest {
             assertThat(refused.status()).as(change[0] + " " + change[1]).isEqualTo(403);
             assertThat(refused.code()).isEqualTo("NOT_PERMITTED");
             assertThat(refused.json().at("/error/message").asText())
-                    .isEqualTo("this API key cannot " + (change[1].endsWith("withdrawals") ? "withdraw" : "trade")
+                    .isEqualTo("this API key cannot " + (change[1].contains("withdrawals") ? "withdraw" : "trade")
                             + ": use one that can");
             if (change[2] != null) {
                 assertThat(rest.signed(key, change[0], change[1], "{\"wrong\":", null)

@@ -59,7 +59,7 @@ class BinaryDeadlineTest {
                 final long validUntil = olderNs + 5 * MILLI - ProtocolLimits.MAX_WINDOW_NS;
                 final CommandOutcomeDecoder cancelled = late(other, validUntil, CommandEncoder::massCancel);
 
-                assertThat(cancelled.rejectReason()).isEqualTo(RejectReason.NONE);
+                assertThat(cancelled.rejectReason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
                 assertThat(cancelled.lastSequence()).isPositive().isEqualTo(cancelled.firstSequence());
                 assertThat(cancelled.leavesQuantity()).as("spared").isOne();
                 maker.accept(RawMaker.command(c -> c.cancelOrder().clientOrderId("newer")));

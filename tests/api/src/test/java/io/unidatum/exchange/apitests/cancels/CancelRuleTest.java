@@ -86,6 +86,29 @@ class CancelRuleTest {
                 .containsExactly(newer);
     }
 
+    @Test
+    @Slow
+    void shouldFailAFirmsMassCancelAndItsRetryWithBothCounts() {
+        final RestClient rest = SANDBOX.rest().as(SANDBOX.firstAccount() + 2);
+        rest.order("buy", "1", "5");
+        // On the order's own connection, the cancel would count as new.
+        final RestClient late = SANDBOX.rest(SANDBOX.gateway(ctx -> {})).as(SANDBOX.firstAccount() + 2);
+        final long nowMs = System.currentTimeMillis();
+
+        for (final long timeMs : new long[] {nowMs - 60_000, nowMs}) {
+            final RestClient.Response response = late.with("Idempotency-Key", "late")
+                    .with("X-Client-Time", Long.toString(timeMs))
+                    .delete("/api/v1/orders?all=true&firm=true");
+
+            assertThat(response.status()).isEqualTo(401);
+            assertThat(response.code()).isEqualTo("STALE_TIMESTAMP");
+            assertThat(response.json().get("error").toString())
+                    .contains("\"cancelled_orders\":0", "\"spared_orders\":1");
+        }
+        assertThat(rest.delete("/api/v1/orders?all=true&firm=true").text("cancelled_orders"))
+                .isEqualTo("1");
+    }
+
     private static void onSharedExchange(final int tries) {
         final EdgeGateway gateway = SANDBOX.gateway(ctx -> openPorts(ctx, SANDBOX.books()));
         new Trader(SANDBOX.exchange(), gateway, MARKET, SANDBOX.firstAccount(), true).check(tries);

@@ -59,9 +59,8 @@ final class TimedBinaryClient implements TimedClient {
         }
         final CommandOutcomeDecoder outcome = call(command);
         return new Answer(
-                cancel == Cancel.MASS
-                        ? outcome.leavesQuantity() == 1
-                        : outcome.rejectReason() == RejectReason.EXPIRED_COMMAND,
+                outcome.rejectReason() == RejectReason.EXPIRED_COMMAND
+                        && (cancel != Cancel.MASS || outcome.leavesQuantity() == 1),
                 outcome.rejectReason() + ", leaves " + outcome.leavesQuantity());
     }
 

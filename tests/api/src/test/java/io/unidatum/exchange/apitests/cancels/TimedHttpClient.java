@@ -49,8 +49,11 @@ final class TimedHttpClient implements TimedClient {
 
     /** Judges an answer in JSON, of the native or the spot API. */
     static Answer answer(final boolean isSpot, final Cancel cancel, final String text) {
-        final String sign = cancel == Cancel.MASS ? "\"spared_orders\":1" : "\"STALE_TIMESTAMP\"";
-        return new Answer(text.contains(isSpot ? "\"code\":-1021" : sign), text);
+        if (isSpot) {
+            return new Answer(text.contains("\"code\":-1021"), text);
+        }
+        final boolean hasCounts = text.contains("\"cancelled_orders\":0") && text.contains("\"spared_orders\":1");
+        return new Answer(text.contains("\"STALE_TIMESTAMP\"") && (cancel != Cancel.MASS || hasCounts), text);
     }
 
     @Override

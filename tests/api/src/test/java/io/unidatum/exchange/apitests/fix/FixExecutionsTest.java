@@ -86,8 +86,14 @@ class FixExecutionsTest {
             final String limit = stop("buy", "\"type\":\"stop_limit\",\"price\":98,\"stop_price\":103");
             final String market = stop("buy", "\"type\":\"stop\",\"stop_price\":110");
             final String trailing = stop("sell", "\"type\":\"trailing_stop\",\"trailing_offset\":3");
+            final String cancelled = stop("sell", "\"type\":\"trailing_stop\",\"trailing_offset\":9");
             amend(limit, "\"stop_price\":101");
             tradeAt(101);
+            assertThat(SANDBOX.rest()
+                            .as(51011)
+                            .delete("/api/v1/orders/" + cancelled)
+                            .text("stop_price"))
+                    .isEqualTo("92");
             amend(trailing, "\"quantity\":3");
             tradeAt(102);
             order(51013, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":97");

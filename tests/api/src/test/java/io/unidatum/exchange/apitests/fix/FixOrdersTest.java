@@ -194,15 +194,15 @@ class FixOrdersTest {
     }
 
     /**
-     * A stop that the market has passed by more than the protection band sells nothing. The report must give the
-     * reason.
+     * A stop that the market has passed by more than the protection band sells nothing. With IOC it ends, and the
+     * report must give the reason.
      */
     @Test
     @Slow
     void shouldStateWhyALateStopDoesNotFill() {
         rest.as(53005).order("buy", "2", "60");
         rest.as(53004).order("sell", "1", "60");
-        trader.send("D", "11=g1|55=DEC53USD|54=2|40=3|38=1|99=80");
+        trader.send("D", "11=g1|55=DEC53USD|54=2|40=3|38=1|99=80|59=3");
         assertThat(fields(trader.report("g1", 'C'), 39, 14, 58)).containsExactly("C", "0", "protection_price");
         rest.as(53005).delete("/api/v1/orders?all=true");
     }
@@ -212,11 +212,13 @@ class FixOrdersTest {
     void shouldSellForAnAmountBeforeTheNextOrder() {
         trader.send("q", "11=s0|530=7");
         trader.await(message -> FixTrader.type(message).equals("r"));
-        rest.as(53005).order("buy", "3", "60");
-        rest.as(53004).order("sell", "1", "60");
-        final String sale = "11=s1|55=DEC53USD|54=2|40=1|152=90";
+        // No other test trades in this market, so its reference price is 60.
+        final RestClient others = new RestClient(gateway.restPort(), "ETH53/USD");
+        others.as(53005).order("buy", "3", "60");
+        others.as(53004).order("sell", "1", "60");
+        final String sale = "11=s1|55=ETH53USD|54=2|40=1|152=90";
         trader.send("D", sale);
-        trader.send("D", "11=s2|55=DEC53USD|54=1|40=2|38=1|44=50");
+        trader.send("D", "11=s2|55=ETH53USD|54=1|40=2|38=1|44=50");
 
         final Message sold = trader.report("s1", 'F');
         assertThat(fields(sold, 39, 14, 25017)).containsExactly("2", "1.5", "90");
@@ -227,6 +229,11 @@ class FixOrdersTest {
 
         trader.send("q", "11=s3|530=7");
         trader.report("s2", '4');
+        rest.as(53005).delete("/api/v1/orders?all=true");
+
+        assertThat(others.as(53005).order("buy", "1", "1").status()).isEqualTo(201);
+        trader.send("D", "11=s4|55=ETH53USD|54=2|40=1|38=1");
+        assertThat(FixTrader.text(trader.report("s4", '8'), 58)).endsWith("use a limit order");
         rest.as(53005).delete("/api/v1/orders?all=true");
     }
 

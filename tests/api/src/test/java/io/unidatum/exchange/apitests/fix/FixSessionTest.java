@@ -246,6 +246,63 @@ class FixSessionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ORDERS, 40, 0, 7", "ORDERS, 3, 0, 7", "ORDERS, 2, 1, 16", "MARKET_DATA, 40, 0, 7"})
+    void shouldRejectAResendOfNoMessages(final FixPurpose purpose, final int begin, final int end, final int named) {
+        try (RawFixClient client = new RawFixClient(gateway.fixPort(purpose), name())) {
+            client.logOn(55001);
+            client.echo();
+            client.send("35=2|", "7=" + begin + "|16=" + end + "|");
+            assertThat(client.read()).contains("|35=3|34=3|", "|371=" + named + "|");
+            assertThat(client.echo()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldResendFromTheNumberThatALogonExpectsBeforeAnyNewReport() {
+        final String name = name();
+        try (RawFixClient client = new RawFixClient(port(), name)) {
+            assertThat(client.logOn(55007, "141=Y|789=1|")).contains("|35=A|34=1|", "|789=2|");
+            client.send("35=D|", "11=missed|55=DEC55USD|54=1|40=2|38=1|44=10|");
+            client.read("8");
+            client.send("35=5|", "");
+            assertThat(client.read()).contains("|35=5|34=3|");
+        }
+        SANDBOX.rest(gateway).as(55007).delete("/api/v1/orders?all=true");
+        try (RawFixClient client = new RawFixClient(port(), name)) {
+            client.next(4);
+            assertThat(client.logOn(55007, "789=2|")).contains("|35=A|34=4|", "|789=5|");
+            assertThat(client.read()).contains("|35=8|34=2|", "|43=Y|", "|11=missed|");
+            assertThat(client.read()).contains("|35=4|34=3|", "|123=Y|", "|36=5|");
+            assertThat(client.read()).contains("|35=8|34=5|", "|150=4|");
+            assertThat(client.echo()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldAskForMissingMessagesInItsLogonIfTheClientDoesSo() {
+        try (RawFixClient client = client()) {
+            client.next(5);
+            assertThat(client.logOn(55001, "789=1|")).contains("|35=A|34=1|", "|789=1|");
+            client.send("35=4|" + client.header(1) + "43=Y|122=" + RawFixClient.now() + "|123=Y|36=6|");
+            assertThat(client.echo()).as("no ResendRequest").isEmpty();
+        }
+    }
+
+    /** The client has counted a Logout of another gateway, and counts this gateway's too. */
+    @Test
+    void shouldRefuseALogonThatExpectsTooMuchButNotForEver() {
+        final String name = name();
+        try (RawFixClient client = new RawFixClient(port(), name)) {
+            assertThat(client.logOn(55001, "789=2|")).contains("|35=5|", "(789) too high");
+            assertThat(client.read()).isNull();
+        }
+        try (RawFixClient client = new RawFixClient(port(), name)) {
+            assertThat(client.logOn(55001, "789=3|")).contains("|35=A|34=3|");
+            assertThat(client.echo()).isEmpty();
+        }
+    }
+
     @Test
     void shouldStateTheMessagesThatItCanNoLongerResend() throws SQLException {
         final String name = name();

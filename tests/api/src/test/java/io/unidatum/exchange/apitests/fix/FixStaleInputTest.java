@@ -61,6 +61,10 @@ class FixStaleInputTest {
                 "1; 200; 141=Y|; SendingTime (52)",
                 "1; 0; 141=Y|99999=x|; 99999",
                 "1; 0; 141=Y|25101=Y|25102=999999|; GracePeriod (25102)",
+                "9; 0; 789=900|; NextExpectedMsgSeqNum (789) too high",
+                "1; 0; 141=Y|789=2|; NextExpectedMsgSeqNum (789) must be 1",
+                "1; 0; 141=Y|464=Y|; TestMessageIndicator (464)",
+                "1; 0; 141=Y|25210=Y|; SubAccounts (25210)",
                 "9; 0; 43=Y|; PossDupFlag (43)"
             })
     void shouldLeaveTheLiveSessionAloneWhenALogonIsRefused(

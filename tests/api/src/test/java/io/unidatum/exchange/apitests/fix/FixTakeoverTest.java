@@ -13,10 +13,13 @@ import io.unidatum.exchange.apitests.fixtures.RawFixClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -50,6 +53,9 @@ class FixTakeoverTest {
 
     /** Exceeds the client's heartbeat timeout (12 s). */
     private static final Duration PAUSE = Duration.ofSeconds(14);
+
+    private static final String IS_BLOCKING =
+            "SELECT EXISTS (SELECT FROM pg_locks WHERE relation = 'fix.session'::regclass AND NOT granted)";
 
     @TempDir
     static Path folder;
@@ -226,6 +232,28 @@ class FixTakeoverTest {
             assertThat(connections.get(1).echo()).doesNotContain("|35=5|", "closed");
         } finally {
             connections.forEach(RawFixClient::close);
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.SAME_THREAD)
+    void shouldNotBlameTheDatabaseForAStallOfTheGateway() throws Exception {
+        try (RawFixClient client = new RawFixClient(one.fixPort(), "WAITING");
+                Connection blocker = DriverManager.getConnection(books.postgresUrl())) {
+            assertThat(client.logOn(1006)).contains("|35=A|");
+            // A recent commit would let the order pass without a probe.
+            TimeUnit.MILLISECONDS.sleep(200);
+            blocker.setAutoCommit(false);
+            Sql.execute(blocker, "LOCK fix.session");
+            client.send("35=D|", "25000=20000|11=b1|55=DECUSD|54=1|40=2|38=1|44=40|59=3|");
+            await().until(() -> Sql.is(blocker, IS_BLOCKING));
+
+            one.suspend(Duration.ofMillis(5_500));
+            // The gateway must check the order's wait before the probe is stored.
+            TimeUnit.MILLISECONDS.sleep(500);
+            blocker.rollback();
+
+            assertThat(client.read("8")).contains("|11=b1|").doesNotContain("could not store");
         }
     }
 

@@ -1,11 +1,13 @@
 package io.unidatum.exchange.apitests.funds;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
@@ -15,13 +17,18 @@ import io.unidatum.exchange.runtime.JsonRequest;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.sbe.common.AccountStatus;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.testing.Rebinding;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -283,34 +290,30 @@ class FundsOverRestTest {
         assertThat(assets.get(0).at("/withdrawals").has("enabled")).isTrue();
     }
 
-    /** Placing the hold needs only the cluster, not the ledger adapter or the chain. */
     @Test
-    void shouldHoldAWithdrawalOnceHoweverOftenItIsAskedFor() {
+    void shouldHoldAWithdrawalWithoutPostgresOnlyIfThereIsNoKeyToLookUp() {
         exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 10_000_000L, 100_000_000L));
-        try (EdgeGateway alone = gateway(FreePorts.basePort(1))) {
+        try (EdgeGateway alone = gateway(ledger.port())) {
             // Use an account that no other test reads, because the other gateway sees the withdrawal slightly later.
-            final RestClient owner = new RestClient(alone.restPort()).as(1012).with("Idempotency-Key", "rent");
+            final RestClient owner = new RestClient(alone.restPort()).as(1012);
             final BigDecimal available = dec(owner, "available");
             final BigDecimal held = dec(owner, "held");
             final String request =
                     "{\"asset\":\"DEC\",\"amount\":\"5\",\"address\":\"" + ADDRESS + "\",\"max_fee\":0.1}";
 
+            final Response keyed = owner.with("Idempotency-Key", "rent").post(PATH, request);
             final Response first = owner.post(PATH, request);
-            final Response again = owner.post(PATH, request);
 
+            assertThat(keyed.status()).isEqualTo(503);
+            assertThat(keyed.code()).isEqualTo("HISTORY_UNAVAILABLE");
             assertThat(first.status()).as(first.json().toString()).isEqualTo(201);
             assertThat(first.text("account")).isEqualTo("1012");
             assertThat(first.text("amount")).isEqualTo("5");
             assertThat(first.text("fee")).isEqualTo("0.1");
             assertThat(first.text("address")).isEqualTo(ADDRESS);
             assertThat(first.text("status")).isEqualTo("pending");
-            assertThat(again.status()).isEqualTo(201);
-            assertThat(again.text("withdrawal_id")).isEqualTo(first.text("withdrawal_id"));
             assertThat(dec(owner, "available")).isEqualByComparingTo(available.subtract(new BigDecimal("5.1")));
             assertThat(dec(owner, "held")).isEqualByComparingTo(held.add(new BigDecimal("5.1")));
-            assertThat(owner.post(PATH, request.replace("\"5\"", "\"6\"")).code())
-                    .as("another request under the same key")
-                    .isEqualTo("REQUEST_ID_REUSED");
         }
     }
 
@@ -320,6 +323,7 @@ class FundsOverRestTest {
         final BigDecimal held = dec(rest.as(1011), "held");
 
         assertRefused(400, "INVALID_ADDRESS", "\"5\"", "\"" + ADDRESS.toUpperCase(Locale.ROOT) + "\"");
+        assertRefused(400, "INVALID_ADDRESS", "\"5\"", "\"" + StandInAdapter.OWN_ADDRESS + "\"");
         assertRefused(400, "INVALID_AMOUNT", "\"0\"", "\"" + ADDRESS + "\"");
         assertRefused(422, "WITHDRAWAL_TOO_SMALL", "\"0.5\"", "\"" + ADDRESS + "\"");
         assertRefused(422, "WITHDRAWAL_FEE_TOO_HIGH", "\"5\"", "\"" + ADDRESS + "\",\"max_fee\":\"0.09\"");
@@ -336,6 +340,96 @@ class FundsOverRestTest {
                         .code())
                 .isEqualTo("WITHDRAWALS_DISABLED");
         assertThat(dec(rest.as(1011), "held")).isEqualByComparingTo(held);
+    }
+
+    @Test
+    void shouldCancelAWithdrawalOfABlockedAccountOnceItsPayerRefundsIt() {
+        final String id = open(1005);
+        exchange.operate(TestCommands.setAccount(1005, AccountStatus.BLOCKED));
+        final Set<Long> awaited = ConcurrentHashMap.newKeySet();
+        serve("/internal/withdrawals", request -> {
+            awaited.add(Long.parseLong(request.text("min_sequence")));
+            return JsonResponse.ok(Map.of("withdrawals", List.of(withdrawal(id))));
+        });
+
+        final CompletableFuture<Response> cancel = CompletableFuture.supplyAsync(() -> cancel(1005, id));
+        await("a read that waits for the cancel's event").until(() -> awaited.size() == 2);
+        end(1005, id, WithdrawalState.FAILED);
+
+        assertThat(List.of(cancel.join(), cancel(1005, id))).allSatisfy(response -> {
+            assertThat(response.status()).as(response.json().toString()).isEqualTo(200);
+            assertThat(response.text("status")).isEqualTo("failed");
+        });
+    }
+
+    @Test
+    void shouldAnswerACancelFromWhatTheLedgerKnows() {
+        final String id = open(1006);
+        final String unpaid = "waiting for the payer to confirm that it is unpaid";
+
+        assertThat(cancel(1006, id, Map.of("status", "failed")).status()).isEqualTo(200);
+        for (final Map<String, ?> paid :
+                List.of(Map.of("signed", true), Map.of("status", "sent"), Map.of("status", "completed"))) {
+            final Response refused = cancel(1006, id, paid);
+            assertThat(refused.status()).isEqualTo(409);
+            assertThat(refused.code()).isEqualTo("WITHDRAWAL_NOT_CANCELLABLE");
+        }
+        final Response waiting = cancel(1006, id, Map.of("cancel_requested", true, "reason", unpaid));
+        assertThat(waiting.status()).isEqualTo(202);
+        assertThat(waiting.text("reason")).isEqualTo(unpaid);
+
+        serve("/internal/withdrawals", request -> JsonResponse.error(404, "UNKNOWN_WITHDRAWAL", "there is none"));
+        assertThat(cancel(1007, id).code()).isEqualTo("UNKNOWN_WITHDRAWAL");
+        assertThat(cancel(1006, "x").code()).isEqualTo("INVALID_WITHDRAWAL_ID");
+    }
+
+    @Test
+    @Slow
+    void shouldRecordACancelWhileTheLedgerHangs() {
+        final String id = open(1008);
+        final long before = exchange.commit(TestCommands.recordStateHash());
+        final CountDownLatch release = new CountDownLatch(1);
+        serve("/internal/withdrawals", request -> {
+            release.await();
+            return JsonResponse.ok(Map.of());
+        });
+        try {
+            final Response recorded = cancel(1008, id);
+
+            assertThat(recorded.status()).as(recorded.json().toString()).isEqualTo(202);
+            assertThat(recorded.text("status")).isEqualTo("pending");
+            assertThat(recorded.json().path("cancel_requested").asBoolean()).isTrue();
+            assertThat(exchange.commit(TestCommands.recordStateHash())).isEqualTo(before + 2);
+            end(1008, id, WithdrawalState.COMPLETED);
+            assertThat(cancel(1008, id).code()).isEqualTo("WITHDRAWAL_NOT_CANCELLABLE");
+        } finally {
+            release.countDown();
+        }
+    }
+
+    private static String open(final long account) {
+        exchange.operate(TestCommands.withdrawalRules(ExchangeTestCluster.DEC, 10_000_000L, 100_000_000L));
+        return rest.as(account)
+                .post(PATH, "{\"asset\":\"DEC\",\"amount\":\"2\",\"address\":\"" + ADDRESS + "\"}")
+                .text("withdrawal_id");
+    }
+
+    private static void end(final long account, final String id, final WithdrawalState state) {
+        exchange.operate(account, command -> command.endWithdrawal()
+                .withdrawalId(Long.parseLong(id))
+                .state(state));
+    }
+
+    private static Response cancel(final long account, final String id) {
+        return rest.as(account).delete(PATH + "/" + id);
+    }
+
+    /** Cancels a withdrawal whose row in the ledger has the given fields. */
+    private Response cancel(final long account, final String id, final Map<String, ?> fields) {
+        final Map<String, Object> row = new HashMap<>(withdrawal(id));
+        row.putAll(fields);
+        serve("/internal/withdrawals", Map.of("withdrawals", List.of(row)));
+        return cancel(account, id);
     }
 
     private static void assertRefused(final int status, final String code, final String amount, final String address) {
@@ -367,6 +461,7 @@ class FundsOverRestTest {
         server.serve(
                 "/internal/networks",
                 request -> JsonResponse.ok(Map.of("networks", List.of(Map.of("network", "decoin", "asset", "DEC")))));
+        StandInAdapter.serveOwnAddress(server);
         ENDPOINTS.forEach(
                 path -> server.serve(path, request -> ANSWERS.get(path).respond(request)));
         return server;

@@ -8,6 +8,7 @@ import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.web.ApiDescription;
@@ -17,10 +18,13 @@ import io.unidatum.exchange.runtime.JsonEndpoint;
 import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.Diagnosis;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,12 +42,13 @@ class NetworksOverRestTest {
     private static final String LOWER = ADDRESS.toLowerCase(Locale.ROOT);
     private static final String BECH32 = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4";
     private static final String DECOIN = "DEC4dc74d361ff245706ca27106e0e28e8ef3da2dbd";
+    private static final String CONTRACT = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48";
     private static final JsonResponse NETWORKS = JsonResponse.ok(Map.of(
             "networks",
             List.of(
                     Map.of("network", "decoin", "asset", "DEC"),
                     network("USD", "stopped", "eip155:10", 6, false),
-                    network("USD", "ethereum", "eip155:1", 6, true),
+                    token(network("USD", "ethereum", "eip155:1", 6, true)),
                     network("USD", "arbitrum", "eip155:42161", 6, true),
                     network("BTC", "bitcoin", "bitcoin:main", 8, false))));
 
@@ -146,7 +151,7 @@ class NetworksOverRestTest {
     }
 
     @Test
-    void shouldNeverIgnoreANetworkAndCacheTheKnownNetworks() throws IOException {
+    void shouldRefuseWhatItCannotCheck() throws IOException {
         final AtomicBoolean isReady = new AtomicBoolean();
         final StatusServer late =
                 ledger(request -> isReady.get() ? NETWORKS : JsonResponse.error(503, "NO", "not yet"));
@@ -155,13 +160,13 @@ class NetworksOverRestTest {
             assertRefused(withdraw(owner, "USD", "1", ADDRESS, "arbitrum"), 503, "LEDGER_UNAVAILABLE", "networks");
             assertThat(owner.get("/api/v1/account/deposit-address?asset=USD").status())
                     .isEqualTo(503);
-            assertGoes(withdraw(owner, "BTC", "1", BECH32, null).json(), BECH32, null);
+            assertRefused(withdraw(owner, "BTC", "1", BECH32, null), 503, "LEDGER_UNAVAILABLE", "networks");
 
             isReady.set(true);
             await().until(() -> withdraw(owner, "USD", "1", ADDRESS, "arbitrum").status() == 201);
             late.close();
 
-            assertGoes(withdraw(owner, "USD", "1", ADDRESS, "ethereum").json(), ADDRESS, "ethereum");
+            assertRefused(withdraw(owner, "USD", "1", ADDRESS, "ethereum"), 503, "LEDGER_UNAVAILABLE", "checked");
         } finally {
             late.close();
         }
@@ -170,7 +175,7 @@ class NetworksOverRestTest {
     @Test
     @Slow
     @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
-    void shouldLetThePageChooseANetwork() {
+    void shouldLetThePageChooseANetwork() throws SQLException {
         try (Browser browser = Browser.borrow()) {
             browser.size(1440, 900).open("http://localhost:" + gateway.restPort() + "/?account=1006");
             browser.awaitText(".state", "Live");
@@ -186,11 +191,20 @@ class NetworksOverRestTest {
             browser.awaitText("dialog", "Use the network ethereum");
             browser.run("document.querySelector('dialog[open]').close()");
 
+            giveBankInstructions("USD", "Example Ltd");
             browser.click("[aria-label='Deposit USD']");
+            browser.awaitText("#deposit-instructions", "Example Ltd");
+            browser.saveScreenshot("deposit-bank");
+            browser.click("dialog [value=network]");
             browser.awaitText("dialog", "Use the network ethereum");
+            assertThat(browser.text("dialog")).contains("Send the token USD", CONTRACT);
+            assertThat(browser.findings("dialog")).isEmpty();
+            browser.size(390, 664).saveScreenshot("deposit-token");
+            browser.size(1440, 900);
             assertThat(browser.text("#deposit-network")).contains("arbitrum").doesNotContain("stopped");
             browser.choose("#deposit-network", "arbitrum");
             browser.awaitText("dialog", "Use the network arbitrum");
+            assertThat(browser.text("dialog")).doesNotContain(CONTRACT);
             browser.run("document.querySelector('dialog').close()");
 
             browser.click("[aria-label='Withdraw BTC']");
@@ -213,6 +227,18 @@ class NetworksOverRestTest {
         }
         try (WsClient client = follow(1006)) {
             assertGoes(client.next("account").at("/withdrawals/0"), ADDRESS, "arbitrum");
+        }
+    }
+
+    private static void giveBankInstructions(final String asset, final String text) throws SQLException {
+        books.awaitWritten(exchange.commit(TestCommands.recordStateHash()));
+        try (Connection connection = Books.dataSource(books.postgresUrl()).getConnection()) {
+            Sql.change(
+                    connection,
+                    "INSERT INTO deposit_instruction_changes (asset_id, text, author)"
+                            + " SELECT asset_id, ?, 'ana' FROM assets WHERE name = ?",
+                    text,
+                    asset);
         }
     }
 
@@ -256,7 +282,7 @@ class NetworksOverRestTest {
     }
 
     private static StatusServer ledger(final JsonEndpoint networks) throws IOException {
-        return StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Diagnosis.UP)
+        return StandInAdapter.serveOwnAddress(StatusServer.launch("127.0.0.1", 0, "ledger-adapter", () -> Diagnosis.UP))
                 .serve("/internal/networks", networks)
                 .serve("/internal/withdrawals", request -> JsonResponse.ok(Map.of("withdrawals", List.of())))
                 .serve(
@@ -287,6 +313,12 @@ class NetworksOverRestTest {
                 isOpen,
                 "withdrawals",
                 isOpen);
+    }
+
+    private static Map<String, Object> token(final Map<String, Object> network) {
+        final Map<String, Object> token = new HashMap<>(network);
+        token.put("contract", CONTRACT);
+        return token;
     }
 
     private static Map<String, Object> deposit(

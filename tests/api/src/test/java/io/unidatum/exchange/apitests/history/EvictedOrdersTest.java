@@ -89,9 +89,9 @@ class EvictedOrdersTest {
 
     @Test
     void shouldRepeatAnOpenOrderWithItsFills() {
-        spot(evicting, key(87005)).send("POST", "order", limit("ETH87USD", "BUY", 1, 60));
+        spot(evicting, key(87005)).send("POST", "order", limit("ETH87USD", "BUY", 1, 53));
         final long key = key(87006);
-        final String order = limit("ETH87USD", "SELL", 2, 60) + "&newClientOrderId=half";
+        final String order = limit("ETH87USD", "SELL", 2, 53) + "&newClientOrderId=half";
         final Response first = spot(SANDBOX.sharedGateway(), key).send("POST", "order", order);
         assertThat(first.json().path("fills")).hasSize(1);
         awaitStored();

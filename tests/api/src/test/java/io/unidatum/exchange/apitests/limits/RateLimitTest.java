@@ -6,6 +6,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Slow;
 import java.util.concurrent.TimeUnit;
@@ -122,7 +123,11 @@ class RateLimitTest {
     @Test
     @Slow
     void shouldLimitEvenRejectedWithdrawalsButAnswerARetry() {
-        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> ctx.nanoClock = nowNs::get)) {
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+            ctx.nanoClock = nowNs::get;
+            SANDBOX.books().configure(ctx);
+            StandInAdapter.configure(ctx);
+        })) {
             final RestClient rest = SANDBOX.rest(gateway).as(29006);
             final RestClient keyed = rest.with("Idempotency-Key", "withdrawal");
             final String path = "/api/v1/account/withdrawals";
@@ -137,6 +142,31 @@ class RateLimitTest {
             assertThat(keyed.post(path, body).code()).isEqualTo("WITHDRAWALS_DISABLED");
             assertThat(rest.as(29007).post(path, body).code()).isEqualTo("WITHDRAWALS_DISABLED");
             assertThat(rest.post("/api/v1/orders", ORDER).status()).isEqualTo(201);
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldGiveCancelsOfWithdrawalsALimitOfTheirOwn() {
+        try (EdgeGateway gateway = SANDBOX.gateway(ctx -> {
+            ctx.nanoClock = nowNs::get;
+            StandInAdapter.configure(ctx);
+        })) {
+            final RestClient rest = SANDBOX.rest(gateway).as(29006);
+            final String path = "/api/v1/account/withdrawals";
+            final String body = "{\"asset\":\"BTC29\",\"amount\":\"1\",\"address\":\"somewhere\"}";
+            for (int i = 0; i < 100; i++) {
+                rest.post(path, body);
+            }
+            assertThat(rest.post(path, body).code()).isEqualTo("RATE_LIMITED");
+
+            // The cluster has no such open withdrawal, and only the ledger could say whether it has ended.
+            for (int i = 0; i < 100; i++) {
+                assertThat(rest.delete(path + "/999999").code()).isEqualTo("LEDGER_UNAVAILABLE");
+            }
+
+            assertThat(rest.delete(path + "/999999").code()).isEqualTo("RATE_LIMITED");
+            assertThat(rest.as(29007).delete(path + "/999999").code()).isEqualTo("LEDGER_UNAVAILABLE");
         }
     }
 

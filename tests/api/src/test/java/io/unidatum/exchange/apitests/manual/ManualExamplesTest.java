@@ -8,6 +8,7 @@ import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.FixGateways;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.apitests.fixtures.WebhookReceiver;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -67,6 +68,7 @@ class ManualExamplesTest {
         startAccounts();
         gateway = exchange.gateway(ctx -> {
             books.configure(ctx);
+            StandInAdapter.configure(ctx);
             ctx.binary.port = 0;
             ctx.fix.port = 0;
             ctx.webhookSecret = WEBHOOKS_SECRET;

@@ -56,7 +56,7 @@ class ListingSitesTest {
                         + "'base_volume':'3.5','target_volume':'345.5','bid':'97','ask':'100',"
                         + "'high':'100','low':'97'}");
         assertThat(entry(GECKO + "tickers", "ticker_id", "DEC61_BTC61"))
-                .contains("'last_price':'0'", "'base_volume':'0'", "'bid':'0'");
+                .contains("'last_price':null", "'base_volume':'0'", "'bid':null");
     }
 
     @Test

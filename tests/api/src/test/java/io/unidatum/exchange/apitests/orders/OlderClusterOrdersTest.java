@@ -48,6 +48,8 @@ class OlderClusterOrdersTest {
 
             assertThat(trader.post(ORDERS, SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
             assertThat(trader.post(ORDERS + "/test", SMALL).code()).isEqualTo("ORDER_TOO_SMALL");
+            assertThat(trader.delete("/api/v1/account/withdrawals/1").json().toString())
+                    .contains("UNSUPPORTED", "encoding version 14");
             final JsonNode results = trader.post(
                             ORDERS + "/batch",
                             "{\"orders\":[" + SMALL + "," + SMALL.replace("0.000009", "0.00001") + "]}")

@@ -103,6 +103,32 @@ class OrderTypesOverRestTest {
     }
 
     @Test
+    void shouldShowATrailingStopsCurrentTriggerAndItsDistance() {
+        final Response sell = order(trader, "sell", "\"type\":\"trailing_stop\",\"quantity\":1,\"trailing_bps\":200");
+        final Response buy =
+                order(trader, "buy", "\"type\":\"trailing_stop\",\"quantity\":1,\"trailing_offset\":0.0005");
+        assertThat(sell.text("stop_price")).isEqualTo("0.0098");
+        assertThat(buy.text("stop_price")).isEqualTo("0.0105");
+
+        tradeAt("0.0099");
+        tradeAt("0.0103");
+        tradeAt("0.0102");
+
+        final String path = "/api/v1/orders/" + sell.text("order_id");
+        final Response moved = trader.get(path);
+        assertThat(moved.text("stop_price")).isEqualTo("0.010094");
+        assertThat(moved.text("trailing_bps")).isEqualTo("200");
+        assertThat(moved.text("updated_at")).isEqualTo(sell.text("updated_at"));
+        final JsonNode open = trader.get("/api/v1/orders?status=open").json();
+        assertThat(open.findValuesAsText("stop_price")).containsExactly("0.0104", "0.010094");
+        assertThat(open.findValuesAsText("trailing_offset")).containsExactly("0.0005");
+
+        assertThat(trader.delete(path).text("stop_price")).isEqualTo("0.010094");
+        tradeAt("0.01035");
+        assertThat(trader.get(path).text("stop_price")).isEqualTo("0.010094");
+    }
+
+    @Test
     void shouldPublishOnlyAnIcebergsVisiblePart() {
         final Response iceberg =
                 order(seller, "sell", "\"type\":\"limit\",\"quantity\":10,\"price\":0.0110,\"display_quantity\":2");
@@ -236,12 +262,14 @@ class OrderTypesOverRestTest {
         assertThat(risk.get("waiting_orders").asInt()).isEqualTo(1);
 
         order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0110");
+        awaitStatus(trader, limit.get("order_id").asText(), "partially_filled");
+        assertThat(trader.get("/api/v1/orders/" + stop.get("order_id").asText()).text("remaining_quantity"))
+                .isEqualTo("1");
+
+        order(buyer, "buy", "\"type\":\"limit\",\"quantity\":1,\"price\":0.0110");
         assertThat(awaitStatus(trader, stop.get("order_id").asText(), "cancelled")
                         .text("cancel_reason"))
                 .isEqualTo("oco");
-        assertThat(trader.get("/api/v1/orders/" + limit.get("order_id").asText())
-                        .text("status"))
-                .isEqualTo("partially_filled");
 
         final Response wrong = trader.post("/api/v1/orders/oco", body.replace("0.0090", "0.0120"));
         assertThat(wrong.status()).isEqualTo(400);

@@ -134,9 +134,11 @@ class OrdersOverRestTest {
 
     @Test
     void shouldFillAMarketOrderAndRefuseOneWithoutLiquidity() {
-        seller.order("sell", "1", "100");
+        // No other test trades in this market, so its reference price is 100.
+        final RestClient maker = new RestClient(SANDBOX.sharedGateway().restPort(), "BTC16/USD").as(16002);
+        maker.order("sell", "1", "100");
 
-        final String market = "{\"symbol\":\"DEC16USD\",\"side\":\"buy\",\"type\":\"market\",\"quantity\":1}";
+        final String market = "{\"symbol\":\"BTC16USD\",\"side\":\"buy\",\"type\":\"market\",\"quantity\":1}";
         final Response filled = buyer.post("/api/v1/orders", market);
         final Response refused = buyer.post("/api/v1/orders", market);
 
@@ -145,6 +147,13 @@ class OrdersOverRestTest {
         assertThat(filled.text("protection_price")).isEqualTo("105");
         assertThat(refused.status()).isEqualTo(422);
         assertThat(refused.code()).isEqualTo("NO_LIQUIDITY");
+
+        assertThat(maker.order("sell", "1", "105.01").status()).isEqualTo(201);
+        for (final String path : new String[] {"/api/v1/orders/test", "/api/v1/orders"}) {
+            final Response tooFar = buyer.post(path, market);
+            assertThat(tooFar.code()).as(path).isEqualTo("NO_LIQUIDITY");
+            assertThat(tooFar.json().at("/error/message").asText()).endsWith("use a limit order");
+        }
     }
 
     @Test

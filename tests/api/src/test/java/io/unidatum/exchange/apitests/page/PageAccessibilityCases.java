@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** Tests the trading page on phones, for screen readers and in other languages. */
 abstract class PageAccessibilityCases extends PageCases {
@@ -31,6 +32,26 @@ abstract class PageAccessibilityCases extends PageCases {
             assertThat(browser.findings()).as(view).isEmpty();
         }
         browser.awaitText("#panel-open", "50,000");
+    }
+
+    @Test
+    void shouldGoBackToTheListAndKeepTheMarketThatWasPickedOnAPhone() {
+        browser.size(390, 800).open(url("?account=1004&market=BTC-USD"));
+        browser.click("#views [data-view=markets]");
+        browser.click("#markets tr:has([aria-label='Favourite: ETH/USD']) th button");
+        browser.awaitText("[data-view=chart] market-list", "ETH/USD");
+        browser.run("history.back()");
+        browser.awaitText("[data-view=markets] #markets [aria-current=true]", "ETH/USD");
+
+        browser.click("#views [data-view=trade]");
+        browser.click("market-list > button");
+        browser.click("dialog tr:has([aria-label='Favourite: DEC/USD']) th button");
+        browser.awaitText("[data-view=trade] market-list", "DEC/USD");
+        browser.run("history.back()");
+        browser.awaitText("[data-view=markets] #markets [aria-current=true]", "DEC/USD");
+        browser.run("history.go(-3)");
+        browser.awaitText("[data-view=trade] market-list", "DEC/USD");
+        assertThat(browser.run("return location.search")).isEqualTo("?account=1004&market=DEC-USD");
     }
 
     @Test
@@ -62,8 +83,10 @@ abstract class PageAccessibilityCases extends PageCases {
         browser.choose("#language", "es");
         browser.awaitText(".state", "En vivo");
         browser.type("#ticket-price", "50.000");
+        browser.type("#ticket-quantity", "1.250" + Keys.TAB);
+        browser.awaitText("[data-field=quantity] .error", "Escribe 1250 o 1,250.");
         browser.type("#ticket-quantity", "0,125");
-        browser.awaitText("[data-field=price] .error", "Escribe 50000 o 50,000.");
+        browser.awaitText("order-ticket form .submit", "Comprar 0,125 BTC a 50.000,00");
         browser.type("#ticket-price", "50.000,5");
         browser.awaitText("order-ticket form .submit", "Comprar 0,125 BTC a 50.000,5");
 

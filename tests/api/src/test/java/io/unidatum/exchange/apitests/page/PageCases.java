@@ -75,6 +75,12 @@ abstract class PageCases {
                 .isEqualTo(201);
     }
 
+    /** Waits for text that spans several cells of a table, however many lines the screen gives them. */
+    static void awaitCells(final String selector, final String cells) {
+        await(selector).untilAsserted(() -> assertThat(browser.text(selector).replaceAll("\\s+", " "))
+                .contains(cells));
+    }
+
     static String url(final String query) {
         return url(PORT, query);
     }

@@ -25,7 +25,7 @@ abstract class PageChartCases extends PageCases {
         final double placed = priceOfOpenOrder(1009);
 
         browser.drag(Kind.MOUSE, ".mark.order button", 0, 20);
-        browser.awaitText("#notices", "was moved to 59,");
+        browser.awaitText("#notices", "was changed: Buy 0.5 BTC at 59,");
         assertThat(priceOfOpenOrder(1009)).isLessThan(placed);
 
         browser.run("document.querySelector('.mark.order button').focus()");
@@ -39,7 +39,7 @@ abstract class PageChartCases extends PageCases {
         browser.click("#views [data-view=chart]");
         browser.awaitText(".mark.order", "59,500.00");
         browser.drag(Kind.TOUCH, ".mark.order button", 0, -20);
-        browser.awaitText("#notices", "was moved to 59,");
+        browser.awaitText("#notices", "was changed: Buy 0.5 BTC at 59,");
         assertThat(priceOfOpenOrder(1009)).isGreaterThan(59_500);
         browser.click(".mark.order [aria-label^=Cancel]");
         browser.click("#views [data-view=orders]");
@@ -61,7 +61,7 @@ abstract class PageChartCases extends PageCases {
                 "stop_price":59500,"price":59400}""");
         browser.awaitText(".mark.order", "59,500.00");
         browser.drag(Kind.MOUSE, ".mark.order button", 0, 20);
-        browser.awaitText("#notices", "was moved to 59,");
+        browser.awaitText("#notices", "was changed: Sell 0.01 BTC at 59,");
         final JsonNode moved = trader.get("/api/v1/orders?status=open").json().at("/orders/0");
         assertThat(new BigDecimal(moved.path("stop_price").asText()))
                 .isLessThan(BigDecimal.valueOf(59_500))

@@ -6,6 +6,7 @@ import static io.unidatum.exchange.apitests.page.PageMarket.TRADER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.apitests.fixtures.RestClient;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -18,7 +19,8 @@ abstract class PageExitCases extends PageCases {
     @BeforeEach
     void createMarket() {
         market = PageMarket.ordinary();
-        market.trade("90", "112", "100");
+        // The first trade sets the reference price, near which market orders must trade.
+        market.trade("100", "90", "112", "100");
         browser.size(1366, 650);
     }
 
@@ -30,24 +32,27 @@ abstract class PageExitCases extends PageCases {
         browser.click("[name=exits]");
         browser.type("#ticket-take_profit", "110");
         browser.type("#ticket-stop_loss", "95" + Keys.ENTER);
-        browser.awaitText("#panel-open", "inactive market 95.00");
+        browser.awaitText("#panel-open", "Stop · inactive");
+        browser.click("#panel-open tr:last-child [aria-label^=Change]");
+        browser.awaitText("dialog", "An order with exits cannot be changed.");
+        browser.press(Keys.ESCAPE);
         browser.awaitText(".mark.inactive", "Stop · inactive");
         browser.saveScreenshot("inactive-exits");
 
         final long stop = market.limit(TAKER, "sell", "5", "99") - 1;
-        browser.awaitText("#panel-open", "GTC market 95.00 5 0 " + stop);
+        awaitCells("#panel-open", "Stop exit of " + (stop - 2) + " · GTC market 95.00 5 0");
         browser.click(button("Change", stop));
         browser.type("#change-stop_price", "96" + Keys.ENTER);
-        browser.awaitText("#panel-open", "market 96.00");
+        awaitCells("#panel-open", "market 96.00");
         browser.drag(Kind.MOUSE, ".mark:has([aria-label='Cancel order " + (stop - 1) + "']) button", 0, 20);
-        browser.awaitText("#notices", "was moved to 10");
+        browser.awaitText("#notices", "was changed: Sell 5 " + market.coin() + " at 10");
 
         market.limit(TAKER, "buy", "2", "110");
-        browser.awaitText("#panel-open", "market 96.00 3");
+        awaitCells("#panel-open", "market 96.00 3");
         browser.click(button("Cancel", stop - 1));
         browser.awaitText("#notices", "was cancelled: Sell 3 " + market.coin() + " at 10");
         browser.awaitText("#tab-open", "(1)");
-        browser.awaitText("#panel-open", "market 96.00 3");
+        awaitCells("#panel-open", "market 96.00 3");
     }
 
     @Test
@@ -68,7 +73,7 @@ abstract class PageExitCases extends PageCases {
     @Test
     void shouldWarnOfUnsoldRestOfATriggeredStop() {
         market.limit(MAKER, "buy", "2", "99");
-        market.place(TRADER, "sell", "100", "\"type\":\"stop\",\"stop_price\":99");
+        market.place(TRADER, "sell", "100", "\"type\":\"stop\",\"stop_price\":99,\"time_in_force\":\"IOC\"");
         openAt("100.00");
         browser.click("label.sell");
         browser.click(".types [value=stop]");
@@ -97,7 +102,7 @@ abstract class PageExitCases extends PageCases {
         market.limit(MAKER, "buy", "10", "100");
         openAt("101.00");
         browser.click("#tab-positions");
-        browser.awaitText("#panel-positions", symbol + " 4 101.00 101.00 0.00 USD 0.00 USD");
+        awaitCells("#panel-positions", symbol + " 4 101.00 101.00 0.00 USD 0.00 USD");
 
         browser.click("[aria-label='Add exits " + symbol + "']");
         browser.type("#ticket-stop_price", "95");
@@ -106,11 +111,71 @@ abstract class PageExitCases extends PageCases {
         browser.saveScreenshot("positions");
 
         browser.click("[aria-label='Close position " + symbol + "']");
-        browser.awaitText("dialog", "Sell 4 " + market.coin() + ", trigger 95 (Stop)");
+        browser.awaitText("dialog", "Sell 4 " + market.coin() + ", trigger 95.00 (Stop)");
         browser.click("dialog .submit");
-        browser.awaitText("#panel-positions", symbol + " 0 – 100.00 0.00 USD −4.00 USD");
+        awaitCells("#panel-positions", symbol + " 0 – 100.00 0.00 USD −4.00 USD");
         assertThat(browser.text("#tab-open")).isEqualTo("Open orders");
         assertThat(browser.text("#notices")).doesNotContain("stop");
+    }
+
+    @Test
+    void shouldCloseAPositionOnlyIfAllOfItCanBeSoldAndReportTheEndOfItsEntry() {
+        final String coin = market.coin();
+        final String close = "[aria-label='Close position " + coin + "/USD']";
+        market.limit(MAKER, "sell", "2", "100");
+        market.place(TRADER, "buy", "5", """
+                "type":"limit","price":100,"take_profit":{"price":110},"stop_loss":{"stop_price":95}""");
+        openAt("100.00");
+        browser.click("#tab-positions");
+        // The only bid is the trader's own.
+        browser.click(close);
+        browser.awaitText(
+                "#notices", "Nothing was sold or cancelled. Other traders bid near the market price for 0 of 2");
+
+        final long bid = market.limit(MAKER, "buy", "2", "99");
+        browser.awaitText(".bids", "99.00");
+        browser.click(close);
+        browser.awaitText("dialog", "Buy 3 " + coin + " at 100.00 (Limit)");
+        browser.saveScreenshot("close-position");
+        new RestClient(PORT).as(MAKER).put("/api/v1/orders/" + bid, "{\"quantity\":1}");
+        browser.awaitText(".bids", "1.00");
+        browser.click("dialog .submit");
+        browser.awaitText("#notices", "for 1 of 2 " + coin);
+        assertThat(browser.text("#tab-open")).isEqualTo("Open orders (3)");
+
+        market.limit(MAKER, "buy", "1", "98");
+        browser.awaitText(".bids", "98.00");
+        browser.click(close);
+        browser.click("dialog .submit");
+        browser.awaitText("#notices", "Sold 2 " + coin + " at 98.50 on average.");
+        browser.awaitText("#notices", "at 100.00 was cancelled: one of its exits traded or ended.");
+    }
+
+    @Test
+    void shouldKeepTheExitsOfAPositionThatNobodyBidsFor() {
+        market.limit(MAKER, "sell", "2", "100");
+        market.place(TRADER, "buy", "2", "\"type\":\"market\",\"stop_loss\":{\"stop_price\":95}");
+        openAt("100.00");
+        browser.click("#tab-positions");
+        browser.click("[aria-label='Close position " + market.coin() + "/USD']");
+        browser.awaitText("#notices", "Nothing was sold or cancelled. The other side of the order book is empty");
+        assertThat(browser.text("#tab-open")).isEqualTo("Open orders (1)");
+    }
+
+    @Test
+    void shouldKeepTheTriggersOfTrailingStopsCurrentInEveryMarket() {
+        final PageMarket other = PageMarket.ordinary();
+        other.trade("200");
+        market.place(TRADER, "sell", "1", "\"type\":\"trailing_stop\",\"trailing_bps\":500");
+        other.place(TRADER, "sell", "1", "\"type\":\"trailing_stop\",\"trailing_offset\":20");
+        openAt("100.00");
+        awaitCells("#panel-open", "trailing by 5 % · GTC market 95.00");
+
+        market.trade("110", "106");
+        other.trade("215", "200");
+        awaitCells("#panel-open", "trailing by 5 % · GTC market 104.50");
+        awaitCells("#panel-open", "trailing by 20.00 · GTC market 195.00");
+        awaitCells(".mark.order", "trailing by 5 % × 104.50");
     }
 
     /** The form checks triggers against the ticker, whose price is in the page's title. */

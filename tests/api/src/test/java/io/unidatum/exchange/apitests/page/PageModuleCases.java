@@ -84,7 +84,7 @@ abstract class PageModuleCases extends PageCases {
                 const before = { order_id: '7', symbol: 'DEC/USD', side: 'sell', type: 'limit', status: 'new',
                   quantity: '10', filled_quantity: '0', average_price: null };
                 const order = { ...before, status: 'cancelled', cancel_reason: 'user',
-                  filled_quantity: '4', average_price: '100' };
+                  filled_quantity: '4', average_price: '100', fills: [{ price: '100', quantity: '4' }] };
                 news.open('7');
                 return news.own(Promise.resolve(order), [before]).then(() => {
                   news.take({ before, order });

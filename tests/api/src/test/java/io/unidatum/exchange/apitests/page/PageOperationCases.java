@@ -35,11 +35,15 @@ abstract class PageOperationCases extends PageCases {
         }
         browser.awaitText(".state", "Not live");
         browser.awaitText("order-book .spread", "Not live");
+        browser.awaitText("price-chart.old", "Depth");
+        browser.awaitText("market-table.old", "DEC/USD");
 
         try (EdgeGateway restarted = exchange.gateway(ctx -> ctx.restPort = port)) {
             new RestClient(restarted.restPort()).as(1006).order("sell", "1", "119");
             browser.awaitText(".state", "Live");
             browser.awaitText(".asks", "119.00");
+            browser.awaitText("price-chart:not(.old)", "Depth");
+            browser.awaitText("market-table:not(.old)", "DEC/USD");
             browser.reset();
         }
     }

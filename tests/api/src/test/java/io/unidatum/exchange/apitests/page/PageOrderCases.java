@@ -44,7 +44,7 @@ abstract class PageOrderCases extends PageCases {
         browser.awaitText("#panel-history", "4 of 4");
 
         browser.firstTab();
-        browser.awaitText("#panel-open", "10 4");
+        awaitCells("#panel-open", "10 4");
         browser.click("#panel-open button[aria-label^=Cancel]");
         browser.awaitText("#panel-open", "No open orders");
         browser.awaitText("order-book .spread", "The book is empty");
@@ -145,14 +145,14 @@ abstract class PageOrderCases extends PageCases {
         browser.type("#ticket-price", "200");
         browser.type("#ticket-quantity", "0,125");
         browser.press(Keys.ENTER);
-        browser.awaitText("dialog", "Your price 200 is 90 % below the market price 2,000.");
+        browser.awaitText("dialog", "Your price 200.00 is 90 % below the market price 2,000.00.");
         browser.awaitText("dialog .submit", "Sell 0.125 ETH at 200");
         browser.press(Keys.ENTER);
 
         browser.type("#ticket-price", "2100");
         browser.awaitText(SUBMIT, "Sell 0.125 ETH at 2,100");
         browser.click("order-ticket form .submit");
-        browser.awaitText("#panel-open", "Limit, GTC 2,100.00 – 0.125");
+        awaitCells("#panel-open", "Limit GTC 2,100.00 – 0.125");
         browser.awaitText(SUBMIT, "Sell");
         assertThat(browser.run("return document.querySelector('#ticket-quantity').value"))
                 .isEqualTo("");
@@ -187,7 +187,7 @@ abstract class PageOrderCases extends PageCases {
         browser.awaitText("#panel-news", "Sold 1 ETH at 1,990.");
         browser.awaitText("#panel-news", "Stop triggered at 1,995.");
         owner.delete("/api/v1/orders?all=true");
-        browser.awaitText("#panel-news", "Your order to sell 0.125 ETH at 2,100 was cancelled");
+        browser.awaitText("#panel-news", "Your order to sell 0.125 ETH at 2,100.00 was cancelled");
     }
 
     @Test
@@ -210,8 +210,8 @@ abstract class PageOrderCases extends PageCases {
         browser.type("#ticket-stop_loss", "57000" + Keys.ENTER);
         browser.awaitText("#tab-open", "(3)");
         browser.click("#tab-open");
-        browser.awaitText("#panel-open", "Sell Stop (exit of ");
-        browser.awaitText("#panel-open", "Sell Take profit (exit of ");
+        awaitCells("#panel-open", "Sell Stop · inactive exit of ");
+        awaitCells("#panel-open", "Sell Take profit · inactive exit of ");
         new RestClient(PORT).as(1005).delete("/api/v1/orders?all=true");
 
         browser.click("account-menu button");

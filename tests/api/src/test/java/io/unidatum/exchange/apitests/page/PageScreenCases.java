@@ -1,10 +1,15 @@
 package io.unidatum.exchange.apitests.page;
 
 import static io.unidatum.exchange.apitests.page.PageMarket.MAKER;
+import static io.unidatum.exchange.apitests.page.PageMarket.TRADER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.apitests.fixtures.RestClient;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +53,90 @@ abstract class PageScreenCases extends PageCases {
             const line = document.querySelector('status-line');
             return Math.round(line.offsetHeight / line.querySelector('.price').offsetHeight);
             """;
+
+    /** Lists the cells and the chart's labels that are cut, lie outside their panel, or overlap another. */
+    private static final String OBSCURED = """
+            const obscured = (panel, selector) => {
+              const { left, right } = document.querySelector(panel).getBoundingClientRect();
+              const shown = [...document.querySelectorAll(`${panel} ${selector}`)].filter((one) => one.offsetWidth > 0);
+              const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+                && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+              return shown.filter((one) => {
+                const box = one.getBoundingClientRect();
+                return box.left < left || box.right > right || one.scrollWidth > one.clientWidth + 1
+                  || shown.some((other) => other !== one && overlap(box, other.getBoundingClientRect()));
+              }).map((one) => one.innerText);
+            };
+            return [...obscured('#orders', 'tbody td'), ...obscured('#chart', '.mark :is(.label, .tag)')];
+            """;
+
+    @Test
+    void shouldShowEveryKindOfOrderWithoutCoveringAnything() {
+        final PageMarket market = PageMarket.ordinary();
+        market.trade("60000", "57000", "63000", "60000");
+        placeEveryKindOfOrder(market);
+        for (final int width : new int[] {1280, 1920, 1120, 390}) {
+            final boolean isPhone = width == 390;
+            browser.size(width, 800);
+            market.open();
+            browser.awaitText("#tab-open, #views", isPhone ? "Orders" : "(16)");
+            show(isPhone, "chart");
+            browser.awaitText(".mark.entry", "60,000.00");
+            assertNothingObscured(width + "-chart");
+
+            show(isPhone, "orders");
+            browser.click("#tab-positions");
+            browser.awaitText("#panel-positions", "Close position");
+            assertNothingObscured(width + "-positions");
+            browser.click("#tab-open");
+            assertThat(browser.text("#panel-open"))
+                    .contains("post-only", "until ", "iceberg, shows 0.01", "trailing by 2 %", "OCO with", "inactive");
+            assertNothingObscured(width + "-orders");
+            for (final int row : new int[] {5, 9, 13}) {
+                browser.run("document.querySelector('#panel-open tr:nth-child(%d)').scrollIntoView()".formatted(row));
+                browser.saveScreenshot("every-order-" + width + "-orders-" + row);
+            }
+        }
+        for (final String language : List.of("es", "ar")) {
+            browser.run("document.cookie = 'language=" + language + "'");
+            browser.size(1280, 800).open(url("?account=" + TRADER + "&market=" + market.coin() + "-USD"));
+            browser.awaitText("#tab-open", "(16)");
+            browser.awaitText(".mark.entry", "60");
+            assertNothingObscured("1280-" + language);
+        }
+    }
+
+    private static void placeEveryKindOfOrder(final PageMarket market) {
+        market.limit(MAKER, "sell", "0.02", "60000");
+        final String orders = """
+                buy "type":"limit","price":60000,"take_profit":{"price":62500},"stop_loss":{"stop_price":57500}
+                buy "type":"limit","price":58000,"take_profit":{"price":62000},"stop_loss":{"stop_price":57000}
+                buy "type":"limit","price":59000.5
+                buy "type":"limit","price":59100,"post_only":true
+                sell "type":"limit","price":61000,"time_in_force":"GTD","expire_time":"%s"
+                sell "type":"limit","price":61500,"display_quantity":0.01
+                sell "type":"stop","stop_price":58500
+                sell "type":"stop_limit","stop_price":58400,"price":58300
+                sell "type":"take_profit","stop_price":62800
+                sell "type":"trailing_stop","trailing_bps":200
+                """.formatted(Instant.now().plus(Duration.ofDays(3)));
+        orders.lines().map(line -> line.split(" ")).forEach(order -> market.place(TRADER, order[0], "0.07", order[1]));
+        final String oco = """
+                {"symbol":"%s/USD","side":"sell","quantity":0.05,"price":63000,"stop_price":57200}
+                """.formatted(market.coin());
+        new RestClient(PORT).as(TRADER).post("/api/v1/orders/oco", oco);
+    }
+
+    private static void show(final boolean isPhone, final String view) {
+        if (isPhone) {
+            browser.click("#views [data-view=" + view + "]");
+        }
+    }
+
+    private static void assertNothingObscured(final String screen) {
+        browser.saveScreenshot("every-order-" + screen);
+        assertThat((List<?>) browser.run(OBSCURED)).as(screen).isEmpty();
+    }
 
     @ParameterizedTest
     @CsvSource({"1366, 650", "1536, 730", "390, 664"})
@@ -98,6 +187,7 @@ abstract class PageScreenCases extends PageCases {
                 + ".map((price) => price.toFixed(8))");
         assertThat((List<?>) labels).hasSizeGreaterThan(1).doesNotHaveDuplicates();
         assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo((long) width);
+        assertThat((List<?>) browser.run(OBSCURED)).isEmpty();
         browser.saveScreenshot(screen + "-chart");
     }
 }

@@ -5,6 +5,7 @@ import static io.unidatum.exchange.apitests.page.PageMarket.TAKER;
 import static io.unidatum.exchange.apitests.page.PageMarket.TRADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +40,39 @@ abstract class PageSlipCases extends PageCases {
         browser.click("#panel-open [aria-label^=Change]");
         browser.click("#change-price", -400, 0);
         assertThat(browser.run("return document.querySelector('dialog[open]')")).isNull();
+    }
+
+    @Test
+    void shouldConfirmAChangeAndAskBeforeItCrossesTheSpread() {
+        market.limit(MAKER, "sell", "1", "100");
+        final long bid = market.limit(TRADER, "buy", "1", "98");
+        market.open();
+        browser.awaitText(".asks", "100.00");
+        browser.click("#panel-open [aria-label^=Change]");
+        browser.type("#change-price", "99" + Keys.ENTER);
+        browser.awaitText("#notices", "Order " + bid + " was changed: Buy 1 " + market.coin() + " at 99.00");
+
+        browser.click("#panel-open [aria-label^=Change]");
+        browser.type("#change-price", "100" + Keys.ENTER);
+        browser.awaitText("dialog", "At this price the order would execute at once.");
+        browser.click("dialog .buttons .submit.buy");
+        browser.awaitText("#notices", "Bought 1 " + market.coin() + " at 100.00.");
+    }
+
+    @Test
+    void shouldReportThePriceOfAFillThatHappenedWhileThePageWasClosed() {
+        final long bid = market.limit(TRADER, "buy", "4", "100");
+        market.open();
+        market.limit(TAKER, "sell", "1", "100");
+        browser.awaitText("#notices", "Bought 1 " + market.coin() + " at 100.00.");
+        new RestClient(PORT).as(TRADER).put("/api/v1/orders/" + bid, "{\"price\":105}");
+        browser.awaitText("#panel-open", "105.00");
+        browser.open("about:blank");
+
+        market.limit(TAKER, "sell", "1", "105");
+        market.open();
+        browser.click("#bell");
+        browser.awaitText("#panel-news", "Bought 1 " + market.coin() + " at 105.00.");
     }
 
     @Test

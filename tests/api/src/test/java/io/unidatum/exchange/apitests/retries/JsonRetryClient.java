@@ -90,7 +90,7 @@ record JsonRetryClient(RestClient rest, WsClient socket, Trader trader) implemen
             case TRANSFER ->
                 "'from_account':%d,'to_account':'%s','asset':'USD','amount':10"
                         .formatted(trader.account(), trader.subAccount());
-            case WITHDRAWAL -> "'asset':'USD','amount':10,'address':'bank1'";
+            case WITHDRAWAL -> "'asset':'USD','amount':10,'address':'DE89370400440532013000'";
             default -> throw new IllegalArgumentException(write + " has no body");
         };
     }

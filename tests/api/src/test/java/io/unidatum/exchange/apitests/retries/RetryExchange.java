@@ -10,6 +10,7 @@ import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.FixGateways;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.SpotApiClient;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.apitests.fixtures.WsClient;
 import io.unidatum.exchange.apitests.retries.RetryClient.Trader;
 import io.unidatum.exchange.apitests.retries.RetryClient.Write;
@@ -74,6 +75,7 @@ final class RetryExchange implements AutoCloseable {
     EdgeGateway gateway(final Duration orderTimeout) {
         final EdgeGateway gateway = exchange.gateway(ctx -> {
             books.configure(ctx);
+            StandInAdapter.configure(ctx);
             ctx.fix.port = 0;
             ctx.binary.port = 0;
             // Tests can then pause the whole REST port by blocking one loop.

@@ -38,13 +38,13 @@ class RetryRuleTest {
             REST WS      | RESTING_ORDER OCO OTOCO                            | REPLAYED  | REFUSED  | REPLAYED
             REST WS      | AMEND CANCEL CANCEL_LIST                           | REPLAYED  | REFUSED  | REPLAYED
             REST WS      | FILLED_ORDER BRACKET BATCH MASS_CANCEL PROTECTION  | REPLAYED  | EXECUTED | REPLAYED
-            REST         | TRANSFER WITHDRAWAL QUOTES TIMER KILL_SWITCH       | REPLAYED  | EXECUTED | REPLAYED
+            REST         | TRANSFER WITHDRAWAL                                | REPLAYED  | REPLAYED | REPLAYED
+            REST         | QUOTES TIMER KILL_SWITCH                           | REPLAYED  | EXECUTED | REPLAYED
             REST         | RENAME LIMITS                                      | REPLAYED  | EXECUTED | REPLAYED
             REST         | SUB_ACCOUNT                                        | REPLAYED  | REFUSED  | REPLAYED
             BINARY       | RESTING_ORDER FILLED_ORDER OCO BRACKET OTOCO BATCH | REPLAYED  | REFUSED  | REPLAYED
             BINARY       | AMEND CANCEL CANCEL_LIST QUOTES TIMER PROTECTION   | REPLAYED  | REFUSED  | REPLAYED
-            BINARY       | MASS_CANCEL                                        | REPLAYED  | EXECUTED | REPLAYED
-            BINARY       | KILL_SWITCH                                        | REPLAYED  | REFUSED  | REPLAYED
+            BINARY       | MASS_CANCEL KILL_SWITCH                            | REPLAYED  | REFUSED  | REPLAYED
             FIX          | RESTING_ORDER FILLED_ORDER BRACKET AMEND           | REPLAYED  | REPLAYED | REPLAYED
             FIX          | OCO OTOCO                                          | REPLAYED  | REPLAYED | EXECUTED
             FIX          | CANCEL CANCEL_LIST                                 | REPLAYED  | REFUSED  | REPLAYED

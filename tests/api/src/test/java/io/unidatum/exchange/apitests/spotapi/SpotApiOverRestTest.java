@@ -320,6 +320,31 @@ class SpotApiOverRestTest {
     }
 
     @Test
+    void shouldNotSellMoreThanTheAmountBecauseOfLowBids() {
+        tradeAt("100");
+        other.send("POST", "order", limit("BUY", "3", "100", "&icebergQty=1"));
+        other.send("POST", "order", limit("BUY", "1", "95", ""));
+        other.send("POST", "order", limit("BUY", "100", "1", ""));
+        final String sale = "symbol=DEC31USD&side=SELL&type=MARKET&quoteOrderQty=";
+
+        assertThat(trader.send("POST", "order", sale + "200").text("cummulativeQuoteQty"))
+                .isEqualTo("200.00000000");
+        assertThat(trader.send("POST", "order", sale + "295").text("origQty")).isEqualTo("3.00000000");
+    }
+
+    @Test
+    void shouldNotSellAtMarketToAnAbsurdBid() {
+        tradeAt("101");
+        other.send("POST", "order", limit("BUY", "10", "1", ""));
+
+        for (final String size : new String[] {"quantity=1", "quoteOrderQty=5"}) {
+            final Response refused = trader.send("POST", "order", "symbol=DEC31USD&side=SELL&type=MARKET&" + size);
+            assertThat(code(refused)).isEqualTo(-2010);
+            assertThat(refused.text("msg")).endsWith("use a limit order");
+        }
+    }
+
+    @Test
     void shouldCompareBothIdsOfAnOrder() {
         trader.send("POST", "order", limit("BUY", "2", "70", "&newClientOrderId=a3"));
         trader.send("DELETE", "order", "symbol=DEC31USD&origClientOrderId=a3");

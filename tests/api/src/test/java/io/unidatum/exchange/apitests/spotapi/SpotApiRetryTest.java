@@ -139,9 +139,9 @@ class SpotApiRetryTest {
 
     @Test
     void shouldRecogniseAListByTheIdOfAnyOfItsOrders() {
-        final String list = "symbol=DEC22USD&side=SELL&quantity=1&price=55&stopPrice=10&stopClientOrderId=only";
+        final String list = "symbol=DEC22USD&side=SELL&quantity=1&price=54&stopPrice=10&stopClientOrderId=only";
         final Response first = trader.send("POST", "order/oco", list);
-        other.send("POST", "order", limit("BUY", "1", "55", ""));
+        other.send("POST", "order", limit("BUY", "1", "54", ""));
 
         final Response again = trader.sendAt(System.currentTimeMillis() + AHEAD_MS, "POST", "order/oco", list);
 

@@ -29,8 +29,9 @@ abstract class PeopleBankCases extends PeopleExchange {
 
     /** The settlement service lists withdrawals, and this exchange runs without it. */
     private static final String LIST_PAID_WITHDRAWAL = """
-            const withdrawals = [{ withdrawal_id: '1', asset: 'USD', amount: '250.5', address: '%s', network: null,
-              status: 'completed', reference: 'wire-1', transaction_id: 'e6'.repeat(32), requested_at: new Date() }];
+            const withdrawals = [{ withdrawal_id: '1', asset: 'USD', amount: '250.5', fee: '0', address: '%s',
+              network: null, status: 'completed', reference: 'wire-1', transaction_id: 'e6'.repeat(32),
+              requested_at: new Date() }];
             const send = fetch;
             window.fetch = async (path, init) =>
               String(path).includes('/withdrawals') ? Response.json({ withdrawals }) : send(path, init);
@@ -72,10 +73,28 @@ abstract class PeopleBankCases extends PeopleExchange {
             assertThat(response.text("beneficiary")).isEqualTo("Zoe Miller");
             assertThat(session.post(WITHDRAWALS, body.replace("Zoe", "Eve")).code())
                     .isEqualTo("REQUEST_ID_REUSED");
-            assertThat(server.receive()).contains("5 USD to " + IBAN + " in the name of \"Zoe Miller\"");
+            assertThat(server.receive())
+                    .contains("5 USD to " + IBAN + " in the name of \"Zoe Miller\"")
+                    .contains("cancel it at once", "http://localhost:" + PORT + "/#/funds");
         } finally {
             restart(AccountsContext.SHOW, database);
         }
+    }
+
+    @Test
+    void shouldRefuseABankAccountThatNoBankCanPay() throws SQLException {
+        final Person person = signUp("unpayable@example.com");
+        person.receive(USD, 100 * UNIT);
+        final String body = "{\"asset\":\"USD\",\"amount\":5,\"address\":\"%s\",\"beneficiary\":\"Zoe\"}";
+        final String ofAChain = body.formatted("0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed");
+
+        assertThat(person.here().post(WITHDRAWALS, body.formatted("hello")).code())
+                .isEqualTo("INVALID_ADDRESS");
+        assertThat(person.here().post(WITHDRAWALS, body.formatted("12345678")).code())
+                .isEqualTo("INVALID_BANK_CODE");
+        assertThat(person.here().post(WITHDRAWALS, ofAChain).status()).isEqualTo(201);
+        instruct("'IBAN " + IBAN + "'");
+        assertThat(person.here().post(WITHDRAWALS, ofAChain).code()).isEqualTo("INVALID_ADDRESS");
     }
 
     @Test
@@ -155,7 +174,8 @@ abstract class PeopleBankCases extends PeopleExchange {
         browser.type("#withdraw-beneficiary", "Zoe Miller");
 
         browser.type("#withdraw-bank-code", "021000012" + Keys.ENTER);
-        browser.awaitText("dialog [role=alert]", "This routing number is mistyped");
+        browser.click("dialog + dialog .submit");
+        browser.awaitText("dialog [role=alert]", "code is missing or mistyped");
         assertThat(browser.findings("dialog")).isEmpty();
         browser.saveScreenshot("routing-number");
 
@@ -165,6 +185,40 @@ abstract class PeopleBankCases extends PeopleExchange {
         await().until(() -> number("SELECT count(*) FROM withdrawals WHERE address = '123456789'"
                         + " AND beneficiary = 'Zoe Miller, routing number 021000021'")
                 == 1);
+    }
+
+    @Test
+    @Slow
+    @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+    void shouldAskForABankCodeInTheAddressBookAndConfirmARemoval() throws SQLException {
+        final Person person = signUp("book.page@example.com");
+        execute("INSERT INTO people.withdrawal_address (person_id, label, asset, address, good_from, stop_hash)"
+                + " SELECT person_id, 'old', 'USD', '34567890', now(), 'old' FROM people.person WHERE account = "
+                + person.account());
+        final Browser browser = PeopleBrowserCases.visit("/", "en", person);
+        browser.awaitText("account-menu", "book.page@example.com");
+        browser.click("account-menu button");
+        browser.click("#profile");
+        browser.awaitText("dialog li .error", "add it again with the code");
+        browser.saveScreenshot("address-without-code");
+
+        browser.click("[aria-label='Remove old']");
+        browser.awaitText("dialog + dialog", "waiting time starts again");
+        assertThat(person.here().get("/api/v1/people/addresses").json().path("addresses"))
+                .hasSize(1);
+        browser.click("dialog + dialog .submit");
+        await().until(() -> !browser.text("dialog").contains("34567890"));
+
+        browser.run("document.querySelector('#book-address').closest('details').open = true");
+        browser.type("#address-label", "new");
+        browser.choose("#address-asset", "USD");
+        browser.type("#book-address", "3456 7890");
+        browser.type("#book-beneficiary", "Zoe Miller" + Keys.ENTER);
+        browser.awaitText("form:has(#book-address) [role=alert]", "letters and digits");
+        browser.type("#book-bank-code", "chas us 33");
+        browser.saveScreenshot("address-with-code");
+        browser.type("#book-beneficiary", "Zoe Miller" + Keys.ENTER);
+        browser.awaitText("dialog", "34567890, Zoe Miller, BIC CHASUS33");
     }
 
     @Test
@@ -180,7 +234,7 @@ abstract class PeopleBankCases extends PeopleExchange {
         browser.awaitText("account-menu", "printer@example.com");
         browser.run(LIST_PAID_WITHDRAWAL.formatted(IBAN));
         browser.click("#tab-withdrawals");
-        browser.awaitText("#panel-withdrawals", "250.50 USD completed – " + IBAN + " · wire-1 –");
+        browser.awaitText("#panel-withdrawals", "1 250.50 USD 0.00 USD completed – " + IBAN + " · wire-1 –");
         assertThat(browser.text("#panel-withdrawals")).doesNotContain("Copy");
 
         browser.run("window.print = () => (window.hasPrinted = true)");
@@ -194,7 +248,7 @@ abstract class PeopleBankCases extends PeopleExchange {
                 .containsSubsequence(
                         "Opening balance 0.00",
                         "+1,000.00000001 1,000.00000001",
-                        "Withdrawal wire-1 −250.50 749.50000001",
+                        "Withdrawal To " + IBAN + " · wire-1 · Withdrawal no. " + id + " −250.50 749.50000001",
                         "Closing balance 749.50000001")
                 .doesNotContain("CSV");
         assertThat(browser.text("body")).doesNotContain("Account holder");

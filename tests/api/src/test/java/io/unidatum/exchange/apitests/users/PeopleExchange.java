@@ -11,6 +11,7 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -95,6 +96,7 @@ abstract class PeopleExchange {
             ctx.key = accountsKey;
             ctx.database = source;
             ctx.port = port;
+            ctx.brandName = "Harbour Exchange";
             ctx.addressWait = Duration.ofHours(2);
             ctx.publicUrl = URI.create("http://localhost:" + PORT);
             ctx.mailServer = new Secret(mailServer);
@@ -109,6 +111,7 @@ abstract class PeopleExchange {
     static EdgeGateway gateway(final Consumer<GatewayContext> settings) {
         return exchange.gateway(ctx -> {
             books.configure(ctx);
+            StandInAdapter.configure(ctx);
             ctx.testAccounts = false;
             ctx.brand.links = Brand.Links.of("Terms=https://example.com/terms,Help=mailto:help@example.com");
             ctx.neighbours.accounts = List.of("127.0.0.1:" + accounts.port());
@@ -224,8 +227,11 @@ abstract class PeopleExchange {
 
     /** Follows the undo link in an e-mail. */
     static RestClient.Response stop(final String message) {
-        final String token = message.replaceAll("(?s).*#stop=([\\w-]+).*", "$1");
-        return new RestClient(PORT).post("/api/v1/people/stop", "{\"token\":\"" + token + "\"}");
+        return new RestClient(PORT).post("/api/v1/people/stop", "{\"token\":\"" + undoToken(message) + "\"}");
+    }
+
+    static String undoToken(final String message) {
+        return message.replaceAll("(?s).*#stop=([\\w-]+).*", "$1");
     }
 
     static long number(final String query) throws SQLException {

@@ -40,7 +40,7 @@ abstract class PeoplePageCases extends PeopleExchange {
             };
             """;
 
-    private static final String TYPED = "return [...document.querySelectorAll('[type=password], [type=email]')]"
+    private static final String TYPED = "return [...document.querySelectorAll('[type=password], [inputmode=email]')]"
             + ".map((field) => field.value).join('')";
 
     @AfterEach
@@ -95,6 +95,7 @@ abstract class PeoplePageCases extends PeopleExchange {
         browser.type("#new-email", "ann@elsewhere.example");
         browser.click("#new-address .submit");
         browser.awaitText("#notices", "will be replaced by ann@elsewhere.example");
+        browser.awaitText(".pending-email", "changing to ann@elsewhere.example");
         browser.run(LOG_OUT_ELSEWHERE);
         browser.awaitText("header", "Log in");
         assertThat(browser.run("return document.querySelectorAll('dialog').length"))

@@ -2,11 +2,16 @@ package io.unidatum.exchange.apitests.users;
 
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.fixtures.web.Browser;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The status page, the proof of reserves and the manual, as customers see them. */
 @Needs({Tool.CHROMIUM, Tool.CHROMEDRIVER})
@@ -25,7 +30,8 @@ abstract class PeoplePublicPageCases extends PeopleBrowserCases {
           const { publicKey, privateKey } = await subtle.generateKey('Ed25519', true, ['sign', 'verify']);
           const statement = ['Proof of liabilities, version 1',
             `key ${hex(await subtle.exportKey('raw', publicKey))}`, 'number 1', `time ${new Date().toISOString()}`,
-            'sequence 1', `previous ${root}`, `asset DEC 5 ${root}`, `asset BTC 1200000 ${root}`, ''].join('\\n');
+            'sequence 1', `previous ${root}`, `asset DEC 5 ${root}`, `asset BTC 1200000 ${root}`,
+            `asset USD 0 ${root}`, ''].join('\\n');
           const signed = { statement, signature: hex(await subtle.sign('Ed25519', privateKey, utf8(statement))) };
           const assets = [{ asset: 'DEC', leaves: [{ amount: '5', salt, path: [] }] }];
           window.proof = { ...signed, account: master, assets: [], sub_accounts: [{ account: sub, assets }] };
@@ -53,7 +59,7 @@ abstract class PeoplePublicPageCases extends PeopleBrowserCases {
         browser.click("#newest");
         browser.awaitText("#verdict", "Your balances are counted in full");
         assertThat(browser.text("#own")).contains(sub + " · desk", "DEC 5 5");
-        assertThat(browser.text("#totals")).contains("102.00 %", "None shown");
+        assertThat(browser.text("#totals")).contains("102.00 %", "None shown", "USD – 0.00");
         assertThat(browser.text("#shortfall")).isEqualTo("The reserves shown do not cover BTC");
         assertThat(browser.findings()).isEmpty();
         browser.run("scrollTo(0, 0)");
@@ -63,6 +69,20 @@ abstract class PeoplePublicPageCases extends PeopleBrowserCases {
         browser.click("#newest");
         browser.awaitText("#verdict", "your balances differ");
         assertThat(browser.text("#own")).contains("DEC 0 5");
+    }
+
+    @Test
+    void shouldShowTheVerdictOnAFileWithoutScrolling(@TempDir final Path folder) throws IOException {
+        final Browser browser = visit("/proof", "en", null).size(390, 500);
+        browser.awaitText("#verdict", "Nothing was checked");
+        browser.run("document.querySelector('#file').scrollIntoView()");
+
+        browser.attach("#file", Files.writeString(folder.resolve("proof.json"), "<html>"));
+
+        browser.awaitText("#verdict", "Nothing was checked: this file is not a saved proof");
+        await().until(() ->
+                (Boolean) browser.run("return document.querySelector('#verdict').getBoundingClientRect().top >= 0"));
+        browser.saveScreenshot("proof-file");
     }
 
     @Test

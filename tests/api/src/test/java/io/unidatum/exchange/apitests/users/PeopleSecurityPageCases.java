@@ -29,6 +29,22 @@ abstract class PeopleSecurityPageCases extends PeopleBrowserCases {
         };
         """;
 
+    /** The exchange executes the first PUT, but the gateway has stopped waiting for it. */
+    private static final String TIME_OUT_ONCE = """
+        const send = fetch;
+        window.fetch = async (path, request) => {
+          const response = await send(path, request);
+          if (request.method !== 'PUT') return response;
+          window.fetch = send;
+          return Response.json({ error: { code: 'PEOPLE_UNAVAILABLE' } }, { status: 503 });
+        };
+        """;
+
+    private static final String SHORTEN_PAUSES = """
+        const later = setTimeout;
+        window.setTimeout = (task, ms) => later(task, [1000, 3000, 9000].includes(ms) ? 10 : ms);
+        """;
+
     @Test
     void shouldOfferSignUpWithTheTermsInTheHeader() {
         final Browser browser = visit("/", "en", null);
@@ -42,6 +58,9 @@ abstract class PeopleSecurityPageCases extends PeopleBrowserCases {
         assertThat(browser.run("return document.querySelector('dialog form').checkValidity()"))
                 .isEqualTo(false);
         assertInSight("sign-up", "dialog .submit");
+        browser.click("#accept-terms");
+        browser.type("#link-email", "ann@groß.example" + Keys.ENTER);
+        browser.awaitText("dialog .error", "begins with xn--");
         browser.press(Keys.ESCAPE);
 
         browser.click("#header-log-in");
@@ -118,13 +137,69 @@ abstract class PeopleSecurityPageCases extends PeopleBrowserCases {
     }
 
     @Test
-    void shouldOfferNewRecoveryCodesWhenTheFirstOnesAreLost() {
-        final Browser browser = visit("/", "en", signUp("codeless@example.com"));
-        browser.awaitText("account-menu", "codeless@example.com");
-        browser.click("account-menu button");
-        browser.click("#profile");
+    void shouldReplaceTheAppDespiteALostResponseAndWarnBeforeTurningItOff() {
+        final Person person = signUp("new-phone@example.com");
+        final App old = person.enrol();
+        final Browser browser = openProfile(person, "new-phone@example.com");
         browser.click("#second-factor");
         final byte[] secret = new Base32().decode(browser.text("#totp-secret"));
+        browser.type("#present-code", old.recoveryCodes().get(0));
+        browser.type("#first-code", "12345" + Keys.ENTER);
+        browser.awaitText(".profile", "This code is wrong");
+        assertInSight("replace-app", "dialog");
+        browser.run(TIME_OUT_ONCE);
+        browser.type("#first-code", OneTimeCodes.codeAt(secret, Instant.now()) + Keys.ENTER);
+        final String code = browser.text("#recovery-codes").lines().findFirst().orElseThrow();
+        browser.click("dialog + dialog .submit");
+
+        browser.click("#turn-off");
+        browser.awaitText("dialog + dialog", "all your recovery codes will stop working");
+        assertInSight("turn-off", "dialog + dialog .caution, dialog + dialog .submit");
+        browser.type("#off-code", code + Keys.ENTER);
+        browser.awaitText("#second-factor", "Set up an authenticator app");
+    }
+
+    @Test
+    void shouldLeadFromAnUndoLinkToANewPassword() {
+        final Person person = signUp("warned@example.com");
+        final String key = person.program("{\"label\":\"bot\"}").key();
+        final String token = undoToken(person.here()
+                .post("/api/v1/people/email", "{\"email\":\"intruder@example.com\"}")
+                .text("message"));
+        final Browser browser = openProfile(person, "warned@example.com");
+        browser.awaitText(".profile", "API key " + key);
+        assertInSight("pending-email", ".pending-email");
+
+        browser.run("location.hash = '#stop=" + token + "'");
+        browser.awaitText("dialog + dialog", "Your password stops working");
+        assertInSight("undo", "dialog + dialog .submit");
+        browser.click("dialog + dialog .submit");
+        browser.type("#new-password", "another quiet harbour");
+        assertInSight("undone", "#new-password, dialog .submit");
+        browser.click("dialog .submit");
+        browser.awaitText("#notices", "You are logged in");
+
+        browser.run("location.hash = '#choose-password=" + token + "'");
+        browser.awaitText("dialog", "This link has been used");
+        assertInSight("used-link", "dialog .buttons button");
+        browser.click("dialog .buttons button");
+        browser.awaitText("dialog[open]", "Send me a link");
+    }
+
+    private static Browser openProfile(final Person person, final String email) {
+        final Browser browser = visit("/", "en", person);
+        browser.awaitText("account-menu", email);
+        browser.click("account-menu button");
+        browser.click("#profile");
+        return browser;
+    }
+
+    @Test
+    void shouldOfferNewRecoveryCodesWhenTheFirstOnesAreLost() {
+        final Browser browser = openProfile(signUp("codeless@example.com"), "codeless@example.com");
+        browser.click("#second-factor");
+        final byte[] secret = new Base32().decode(browser.text("#totp-secret"));
+        browser.run(SHORTEN_PAUSES);
         browser.run(LOSE_RESPONSES.formatted("PUT /api/v1/people/second-factor"));
         browser.type("#first-code", OneTimeCodes.codeAt(secret, Instant.now()) + Keys.ENTER);
 

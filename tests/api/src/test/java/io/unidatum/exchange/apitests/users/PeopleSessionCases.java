@@ -150,12 +150,48 @@ abstract class PeopleSessionCases extends PeopleExchange {
         final String oldCode = OneTimeCodes.codeAt(oldSecret, next);
         final String newCode = OneTimeCodes.codeAt(newSecret, next);
 
-        final RestClient.Response replaced =
-                gwen.here().put(path, "{\"present_code\":\"" + oldCode + "\",\"code\":\"" + newCode + "\"}");
+        final String body = "{\"present_code\":\"" + oldCode + "\",\"code\":\"%s\"}";
+        assertThat(gwen.here().put(path, body.formatted("12345")).code()).isEqualTo("WRONG_CODE");
+
+        final RestClient.Response replaced = gwen.here().put(path, body.formatted(newCode));
 
         assertThat(replaced.json().path("recovery_codes")).hasSize(10);
         assertThat(logIn(email, PASSWORD + "\",\"code\":\"" + newCode).code()).isEqualTo("WRONG_CODE");
         assertThat(logIn(email, PASSWORD + "\",\"code\":\"" + oldCode).code()).isEqualTo("WRONG_CODE");
+    }
+
+    @Test
+    void shouldRepeatRecoveryCodesOnlyForTheSameRequestAndSession() throws SQLException {
+        final String path = "/api/v1/people/recovery-codes";
+        final Person lost = signUp("lost@example.com");
+        final Person elsewhere = Person.of(logIn("lost@example.com", PASSWORD));
+        final App app = lost.enrol();
+        final String body = "{\"code\":\"" + app.nextCode() + "\"}";
+        final JsonNode codes = lost.here().post(path, body).json().get("recovery_codes");
+
+        assertThat(lost.here().post(path, body).json().get("recovery_codes"))
+                .hasSize(10)
+                .isEqualTo(codes);
+        assertThat(lost.here().post(path, "{\"code\":\"12345\"}").code()).isEqualTo("WRONG_CODE");
+        assertThat(elsewhere.here().post(path, body).code()).isEqualTo("WRONG_CODE");
+        execute("UPDATE people.recovery_code SET repeatable_until = repeatable_until - interval '10 minutes'");
+        assertThat(lost.here().post(path, body).code()).isEqualTo("WRONG_CODE");
+    }
+
+    @Test
+    void shouldNameTheExchangeInAuthenticatorsPasskeysAndEmail() {
+        final RestClient session = signUp("branded@example.com").here();
+
+        assertThat(session.post("/api/v1/people/second-factor", "").text("uri"))
+                .startsWith("otpauth://totp/Harbour%20Exchange:branded%40example.com?")
+                .endsWith("&issuer=Harbour%20Exchange");
+        assertThat(session.post("/api/v1/people/passkeys/creation", "")
+                        .json()
+                        .at("/rp/name")
+                        .asText())
+                .isEqualTo("Harbour Exchange");
+        assertThat(session.post("/api/v1/people/keys", "{\"label\":\"x\"}").text("message"))
+                .endsWith("\nHarbour Exchange\n");
     }
 
     @Test

@@ -43,6 +43,9 @@ class PeopleTest {
     class Sessions extends PeopleSessionCases {}
 
     @Nested
+    class Undo extends PeopleUndoCases {}
+
+    @Nested
     class Keys extends PeopleKeyCases {}
 
     @Nested
@@ -64,6 +67,9 @@ class PeopleTest {
 
     @Nested
     class Bank extends PeopleBankCases {}
+
+    @Nested
+    class Funds extends PeopleFundsCases {}
 
     @Nested
     @Slow

@@ -85,8 +85,46 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
 
         assertThat(outcome(late, code).text("withdrawal_id")).isEqualTo(first.text("withdrawal_id"));
         execute("UPDATE people.withdrawal_confirmation SET expires_at = expires_at - interval '5 minutes'");
-        assertThat(outcome(late, code).code()).isEqualTo("WRONG_CODE");
+        assertThat(outcome(late, "").text("withdrawal_id")).isEqualTo(first.text("withdrawal_id"));
+        assertThat(outcome(person.here().with(KEY, "another"), code).code()).isEqualTo("WRONG_CODE");
         assertHeld(person, "3");
+    }
+
+    @Test
+    @Slow
+    void shouldLeaveTheKeyFreeAfterARefusalButConfirmOnlyTheSameTerms() {
+        final Person person = funded("refused.first@example.com");
+        final App app = person.enrol();
+        final String code = app.nextCode();
+        final RestClient keyed = person.here().with(KEY, "rent");
+        assertThat(withdraw(keyed, 200, code).code()).isEqualTo("INSUFFICIENT_BALANCE");
+        assertThat(withdraw(keyed, 200, code).code()).isEqualTo("INSUFFICIENT_BALANCE");
+
+        assertThat(withdraw(keyed, 3, "").code()).isEqualTo("CODE_NEEDED");
+        assertThat(withdraw(keyed, 3, code).code()).isEqualTo("WRONG_CODE");
+        assertThat(withdraw(keyed, 3, app.recoveryCodes().get(0)).status()).isEqualTo(201);
+
+        person.receive(DEC, 200 * UNIT);
+        assertThat(withdraw(keyed, 200, code).code()).isEqualTo("REQUEST_ID_REUSED");
+        assertHeld(person, "3");
+    }
+
+    @Test
+    @Slow
+    void shouldLetABlockedOwnerLogInAndCancelWithoutASecondFactor() {
+        final Person person = funded("robbed@example.com");
+        final Program trader = person.program("{\"label\":\"trader\",\"trade\":true}");
+        final Program payer = person.program("{\"label\":\"payer\",\"withdraw\":true}");
+        final String path = WITHDRAWALS + "/" + withdraw(person.here(), 1, "").text("withdrawal_id");
+        assertThat(person.here().post("/api/v1/account/kill-switch", "{}").status())
+                .isEqualTo(200);
+
+        final Person again = Person.of(logIn("robbed@example.com", PASSWORD));
+        again.enrol();
+
+        assertThat(again.here().delete(path).status()).isEqualTo(202);
+        assertThat(payer.send("DELETE", path, null).status()).isEqualTo(202);
+        assertThat(trader.send("DELETE", path, null).code()).isEqualTo("NOT_PERMITTED");
     }
 
     @Test
@@ -148,7 +186,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
         final Person person = funded("informed@example.com");
         final RestClient session = person.here();
         final Program program = person.program("{\"label\":\"bot\",\"withdraw\":true}");
-        session.post(PEOPLE + "/addresses", "{\"label\":\"x\",\"asset\":\"DEC\",\"address\":\"DEC0a\"}");
+        session.post(PEOPLE + "/addresses", "{\"label\":\"x\",\"asset\":\"DEC\",\"address\":\"" + ADDRESS + "\"}");
         final String address =
                 session.get(PEOPLE + "/addresses").json().at("/addresses/0/id").asText();
         final String token = session.post(PEOPLE, "{\"email\":\"informed@example.com\",\"reset\":true}")
@@ -186,7 +224,7 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
             while (subjects.size() < expected.size()) {
                 final String message = server.receive();
                 assertThat(message).contains("To: informed@example.com").doesNotContain(recovery, "3 DEC");
-                subjects.add(message.replaceAll("(?s).*Subject: ([^\n]*).*", "$1"));
+                subjects.add(message.replaceAll("(?s).*Subject: Harbour Exchange: ([^\n]*).*", "$1"));
             }
             assertThat(subjects).containsExactlyInAnyOrderElementsOf(expected);
         } finally {

@@ -11,6 +11,7 @@ import com.standardwebhooks.exceptions.WebhookVerificationException;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.RestClient.Response;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
+import io.unidatum.exchange.apitests.fixtures.StandInAdapter;
 import io.unidatum.exchange.apitests.fixtures.WebhookReceiver;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
@@ -451,6 +452,7 @@ class WebhooksTest {
         return SANDBOX.gateway(ctx -> {
             ctx.testAccounts = isDevelopment;
             SANDBOX.books().configure(ctx);
+            StandInAdapter.configure(ctx);
             ctx.webhookSecret = SECRET;
         });
     }

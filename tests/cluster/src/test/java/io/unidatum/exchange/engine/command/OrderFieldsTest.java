@@ -43,7 +43,6 @@ class OrderFieldsTest {
         final OrderFields fields = read(plainOrder());
 
         assertThat(fields.hasOptions()).isFalse();
-        assertThat(fields.isPlainLimit()).isTrue();
     }
 
     @ParameterizedTest
@@ -59,7 +58,6 @@ class OrderFieldsTest {
             assertThat(fields.hasOptions())
                     .withFailMessage("OrderFields.readNewOrder overlooks byte %d of %s", i, field)
                     .isTrue();
-            assertThat(fields.isPlainLimit()).isFalse();
         }
     }
 

@@ -59,6 +59,7 @@ class AuditTest {
         add(0, c -> c.setEncodingVersion(EncodingVersions.LAST));
         add(0, c -> c.raiseIds(1, 1, 1));
         add(0, c -> c.setWithdrawalRules(1, 1, 2, 3, true, "why"));
+        add(1001, c -> c.cancelWithdrawal(1));
         add(1001, c -> c.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "why"));
         add(0, c -> c.setConsumer("other", true, "why"));
         add(0, c -> c.setRetention(EngineFixture.SECOND, 1));

@@ -10,8 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.engine.fixture.Business;
+import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -23,6 +26,8 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that a repeated request id takes effect once and always gets the same response. */
 class IdempotencyTest {
@@ -58,6 +63,31 @@ class IdempotencyTest {
 
         assertThat(second.reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
         assertThat(second.replayed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldLeaveTheIdOfARefusedPaymentFree(final Payment payment) {
+        allowPayments(EncodingVersions.SAFEGUARDS);
+        assertThat(pay(payment, "300").reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
+        assertThat(pay(payment, "200").reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
+        exchange.deposit(ALICE, EngineFixture.DEC, "1000");
+
+        final Response executed = pay(payment, "200");
+
+        accept(executed);
+        assertThat(pay(payment, "200").replayed()).isTrue();
+        assertThat(pay(payment, "200").lastSequence()).isEqualTo(executed.lastSequence());
+        assertThat(pay(payment, "300").reason()).isEqualTo(RejectReason.REQUEST_ID_REUSED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldRememberARefusedPaymentUntilSafeguardsAreSwitchedOn(final Payment payment) {
+        allowPayments(EncodingVersions.CUTOFFS);
+        assertThat(pay(payment, "200").reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
+
+        assertThat(pay(payment, "1").reason()).isEqualTo(RejectReason.REQUEST_ID_REUSED);
     }
 
     @Test
@@ -255,6 +285,30 @@ class IdempotencyTest {
 
         assertThat(response.time()).isEqualTo(time);
         assertThat(exchange.machine.time()).isEqualTo(time);
+    }
+
+    private enum Payment {
+        WITHDRAWAL,
+        TRANSFER
+    }
+
+    private void allowPayments(final int encodingVersion) {
+        accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
+        accept(exchange.operate(c -> c.setWithdrawalRules(EngineFixture.DEC, 0, 0, 0, true, "")));
+        accept(exchange.trade(ALICE, c -> c.setSubAccount(0, "desk")));
+    }
+
+    /** Sends a payment of DEC, always with the same request id. */
+    private Response pay(final Payment payment, final String amount) {
+        final Commands commands = new Commands();
+        commands.requestIdHigh = 0xabc;
+        commands.requestId = 1;
+        commands.account = ALICE;
+        commands.validUntil = exchange.now + 5 * SECOND;
+        final byte[] message = payment == Payment.WITHDRAWAL
+                ? commands.requestWithdrawal(EngineFixture.DEC, d(amount), 0, "DEC00")
+                : commands.transfer(ALICE, ReservedAccounts.FIRST_SUB_ACCOUNT, EngineFixture.DEC, d(amount));
+        return exchange.send(GATEWAY, message);
     }
 
     private byte[] buy(final long requestId, final String quantity, final long validUntil) {

@@ -113,6 +113,19 @@ class NumberedCommandTest {
     }
 
     @Test
+    void shouldExecuteARefusedTransferOnlyUnderANewNumber() {
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.SAFEGUARDS)));
+        final long desk = exchange.trade(ALICE, c -> c.setSubAccount(0, "desk")).orderId();
+        final byte[] transfer = command(ALICE, c -> c.transfer(ALICE, desk, EngineFixture.DEC, d("2000")));
+        assertThat(reasons(send(1, REQUEST_ID, transfer))).containsExactly(RejectReason.INSUFFICIENT_BALANCE);
+
+        exchange.deposit(ALICE, EngineFixture.DEC, "1000");
+
+        assertThat(reasons(send(1, REQUEST_ID, transfer))).containsExactly(RejectReason.INSUFFICIENT_BALANCE);
+        assertThat(reasons(send(2, REQUEST_ID, transfer))).containsExactly(NONE);
+    }
+
+    @Test
     void shouldRejectACommandThatWasPassedOverForGood() {
         assertThat(reasons(send(2, GATEWAY_NUMBER, buy()))).containsExactly(NONE);
 

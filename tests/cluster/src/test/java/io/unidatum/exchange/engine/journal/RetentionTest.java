@@ -13,6 +13,7 @@ import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.SampleCommands;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -169,6 +170,18 @@ class RetentionTest {
         }
         rejected(RejectReason.TOO_MANY_CONSUMERS, c -> c.setConsumer("seventeenth", true, ""));
         assertRestored();
+    }
+
+    @Test
+    void shouldTakeTheCancelOfAWithdrawalWhileOrderEntryIsSuspended() {
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.SAFEGUARDS)));
+        accept(exchange.operate(c -> c.setWithdrawalRules(EngineFixture.DEC, 0, 0, 0, true, "")));
+        accept(exchange.trade(ALICE, c -> c.requestWithdrawal(EngineFixture.DEC, d("3"), 0, "DECab")));
+        report(0, true);
+        report(2, true);
+
+        suspended(exchange.trade(ALICE, c -> c.requestWithdrawal(EngineFixture.DEC, d("3"), 0, "DECab")));
+        accept(exchange.trade(ALICE, c -> c.cancelWithdrawal(1)));
     }
 
     @Test

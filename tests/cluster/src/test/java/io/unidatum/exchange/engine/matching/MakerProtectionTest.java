@@ -17,6 +17,7 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -69,7 +70,9 @@ class MakerProtectionTest {
         exchange.trade(TAKER, OrderMessage.stop(BUY, "1", "101"));
 
         assertThat(market.buy("5", "102").status()).isEqualTo(OrderStatus.FILLED);
-        assertThat(cancels()).containsExactly("cancelled 3 1 MAKER_PROTECTION", "cancelled 4 1 NO_LIQUIDITY");
+        assertThat(cancels()).containsExactly("cancelled 3 1 MAKER_PROTECTION");
+        final ExchangeState state = market.exchange.machine.state();
+        assertThat(state.orders.has(state.openOrders.get(4), OrderFlag.STANDBY)).isTrue();
     }
 
     @Test

@@ -31,12 +31,14 @@ import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
+import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -155,6 +157,56 @@ class StopLossTest {
         bracket(limit(SELL, "0", "110"), stopLoss());
         market.buy("0.01", "110");
         assertExits("BOOK 4.99", "closed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldWaitForABidWithoutAnyFlag(final boolean trails) {
+        buyTen();
+        final long id = exchange.trade(TRADER, trails ? OrderMessage.trailing(SELL, "10", "5") : stop(SELL, "10", "95"))
+                .orderId();
+        market.lastPrice("95");
+        assertThat(open(id)).isEqualTo("STANDBY 10");
+
+        market.buy("10", "94");
+
+        assertThat(unsold()).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IOC, 6", "FOK, 10"})
+    void shouldNotWaitIfItsTimeInForceIsImmediate(final TimeInForce timeInForce, final String left) {
+        buyTen();
+        final Response placed = exchange.trade(TRADER, stop(SELL, "10", "95").in(timeInForce));
+        assertThat(open(placed.orderId())).isEqualTo("WAITING 10");
+        market.buy("4", "94");
+
+        market.lastPrice("95");
+
+        assertThat(open(placed.orderId())).isEqualTo("closed");
+        assertThat(unsold()).isEqualTo(left);
+    }
+
+    @Test
+    void shouldWaitAsAnEntryOnlyUntilItsExitsAreActive() {
+        accept(list(ListType.BRACKET, stop(BUY, "5", "105"), limit(SELL, "0", "110"), stopLoss()));
+        market.lastPrice("105");
+        assertThat(open(entryId)).isEqualTo("STANDBY 5");
+
+        market.sell("2", "106");
+
+        assertThat(open(entryId)).isEqualTo("closed");
+        assertExits("BOOK 2", "WAITING 2");
+    }
+
+    @Test
+    void shouldShrinkButEndWithACancelOfItsTakeProfitUnlessPersistent() {
+        bracket(limit(SELL, "0", "110"), stopLoss().flags(OrderFlag.SHRINKS));
+
+        market.buy("0.01", "110");
+        assertExits("BOOK 4.99", "WAITING 4.99");
+        accept(exchange.cancel(TRADER, entryId + 1));
+        assertExits("closed", "closed");
     }
 
     @Test
@@ -327,6 +379,11 @@ class StopLossTest {
         // The same exit is accepted with a stop entry, which will trade only after the price has risen above the exit's
         // trigger.
         accept(list(ListType.BRACKET, stopLimit(BUY, "5", "105", "106"), exit));
+    }
+
+    private void buyTen() {
+        accept(market.sell("10", "100"));
+        accept(exchange.limit(TRADER, BUY, "10", "100"));
     }
 
     private static OrderMessage stopLoss() {

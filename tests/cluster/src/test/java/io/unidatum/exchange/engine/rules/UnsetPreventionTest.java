@@ -45,7 +45,7 @@ class UnsetPreventionTest {
         assertThat(IntStream.rangeClosed(1, 5).mapToObj(id -> state.orders
                         .prevention(state.openOrders.get(id))
                         .name()))
-                .containsExactly("CANCEL_NEWEST", "CANCEL_OLDEST", "CANCEL_NEWEST", "CANCEL_NEWEST", "CANCEL_NEWEST");
+                .containsExactly("CANCEL_NEWEST", "CANCEL_OLDEST", "CANCEL_NEWEST", "CANCEL_NEWEST", "CANCEL_OLDEST");
     }
 
     @Test

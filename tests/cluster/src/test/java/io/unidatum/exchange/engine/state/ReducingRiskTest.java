@@ -57,7 +57,6 @@ class ReducingRiskTest {
                 MAKER, c -> c.massQuote(DEC_USD, 0, SelfTradePrevention.NULL_VAL, new Level(BUY, d("99"), d("1")))));
         assertThat(market.sell("1", "101").reason()).isEqualTo(RejectReason.RATE_LIMITED);
         accept(exchange.operate(MAKER, c -> c.setAccountLimits(0, 1, 1, 1)));
-        accept(exchange.operate(MAKER, c -> c.setAccount(AccountStatus.BLOCKED, 0, 1, 1, "blocked")));
         market.set(InstrumentStatus.HALTED);
 
         accept(exchange.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));

@@ -52,6 +52,9 @@ final class ModelAccounts {
         exchange.firms.subAccounts(account).stream()
                 .filter(sub -> sub.closed && !account.blocked)
                 .forEach(sub -> changeStatus(sub, AccountStatus.ACTIVE, d.reason()));
+        if (account.blocked && state.encodingVersion >= 14) {
+            exchange.cancels.onBlocked(account);
+        }
     }
 
     void onSetLimits(final ModelCommand command) {

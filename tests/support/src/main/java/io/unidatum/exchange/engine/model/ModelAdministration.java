@@ -18,7 +18,7 @@ import java.util.List;
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
 
-    private static final int NEWEST_ENCODING = 13;
+    private static final int NEWEST_ENCODING = 14;
 
     private final ModelExchange exchange;
     private final ModelState state;
@@ -95,6 +95,10 @@ final class ModelAdministration {
     void onSetEncodingVersion(final ModelCommand command) {
         final int version = command.read(new SetEncodingVersionDecoder()).encodingVersion();
         Rejected.when(version < state.encodingVersion || version > NEWEST_ENCODING, RejectReason.UNSUPPORTED_VERSION);
+        if (state.encodingVersion < 14 && version >= 14) {
+            state.accounts.values().stream().filter(account -> account.blocked).forEach(exchange.cancels::onBlocked);
+            state.instruments.values().forEach(instrument -> instrument.reference = instrument.lastPrice);
+        }
         if (state.encodingVersion < 10) {
             state.deposits.replaceAll((id, sequence) -> state.lastSequence + 1);
         }

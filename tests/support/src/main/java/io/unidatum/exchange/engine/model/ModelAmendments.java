@@ -28,7 +28,7 @@ final class ModelAmendments {
         Rejected.when(
                 order == null
                         || (order.place == OrderPlace.TRIGGERED || order.rests() && !order.comesToRest())
-                                && !state.isStopLoss(order),
+                                && !state.isLastingStop(order),
                 RejectReason.UNKNOWN_ORDER);
         Rejected.when(
                 exchange.lists.isTied(order) && !isMove(order, d) || state.encodingVersion < 2 && newStop != 0,
@@ -205,7 +205,7 @@ final class ModelAmendments {
 
     private boolean isMove(final ModelOrder order, final AmendOrderDecoder d) {
         final boolean protects =
-                order.isExit() || order.persistent || order.partner != null && order.partner.persistent;
+                order.isExit() || order.isShrinking() || order.partner != null && order.partner.isShrinking();
         return state.encodingVersion >= 9 && protects && (d.newQuantity() == 0 || d.newQuantity() == order.quantity);
     }
 

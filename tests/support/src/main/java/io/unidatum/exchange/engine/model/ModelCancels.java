@@ -79,6 +79,10 @@ final class ModelCancels {
         if (!isRepeated) {
             exchange.adminEvents.account(account, d.reason());
         }
+        onBlocked(account);
+    }
+
+    void onBlocked(final ModelAccount account) {
         cancelAll(o -> o.account == account, CancelReason.KILL_SWITCH);
         exchange.firms.subAccounts(account).forEach(sub -> cancelAll(o -> o.account == sub, CancelReason.KILL_SWITCH));
     }

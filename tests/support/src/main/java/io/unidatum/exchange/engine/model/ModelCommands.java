@@ -5,6 +5,7 @@ import io.unidatum.exchange.sbe.order.AcknowledgeJournalDecoder;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
 import io.unidatum.exchange.sbe.order.AmendOrderDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.CloseAccountDecoder;
 import io.unidatum.exchange.sbe.order.CreateAccountDecoder;
 import io.unidatum.exchange.sbe.order.CreateAssetDecoder;
@@ -240,6 +241,13 @@ final class ModelCommands {
                 EndWithdrawalDecoder.referenceEncodingOffset(),
                 EnumSet.of(Role.OPERATOR, Role.ADAPTER),
                 exchange.withdrawals::onEnd);
+        add(
+                CancelWithdrawalDecoder.TEMPLATE_ID,
+                new Kind(
+                        CancelWithdrawalDecoder.BLOCK_LENGTH,
+                        11,
+                        EnumSet.of(Role.GATEWAY, Role.OPERATOR),
+                        exchange.withdrawals::onCancel));
     }
 
     boolean isWellFormed(final ModelCommand command) {
@@ -259,13 +267,14 @@ final class ModelCommands {
     }
 
     /**
-     * Whether the command was added in schema version 2 or 5 to 10, and the encoding version that enables it is not
+     * Whether the command was added in schema version 2 or 5 to 11, and the encoding version that enables it is not
      * active yet. The rejection of such a command is not stored for retries.
      */
     boolean isDormant(final ModelCommand command) {
         final int since = kinds.get(command.templateId).since;
         return (since == 2 && exchange.state.encodingVersion < 3
-                        || since >= 5 && exchange.state.encodingVersion < since + 2)
+                        || since >= 5 && exchange.state.encodingVersion < since + 2
+                        || since == 11 && exchange.state.encodingVersion < 14)
                 && exchange.state.initialised;
     }
 

@@ -41,6 +41,7 @@ import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
@@ -93,6 +94,7 @@ public record ModelEvent(byte[] bytes) {
                 AuctionUncrossedDecoder::new,
                 WithdrawalRulesChangedDecoder::new,
                 WithdrawalRequestedDecoder::new,
+                WithdrawalCancelRequestedDecoder::new,
                 SpendingLimitChangedDecoder::new,
                 SpendingChangedDecoder::new,
                 FeeTierEarnedDecoder::new,

@@ -13,6 +13,8 @@ import io.unidatum.exchange.sbe.order.GenesisDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
+import io.unidatum.exchange.sbe.order.TransferDecoder;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +33,7 @@ public final class ModelExchange implements ExchangeFacts {
     final WithdrawalEventWriter withdrawalEvents = new WithdrawalEventWriter(state, writer);
     final ModelSpending spending = new ModelSpending(this);
     final ModelCollars collars = new ModelCollars();
+    final ModelReferences references = new ModelReferences(state);
     final ModelTriggers triggers = new ModelTriggers(this);
     final ModelMatching matching = new ModelMatching(this);
     final ModelOrderRules rules = new ModelOrderRules(this);
@@ -93,6 +96,7 @@ public final class ModelExchange implements ExchangeFacts {
     }
 
     private void advance(final long timestamp, final long backlogUntil) {
+        references.advanceTo(timestamp);
         state.time = Math.max(state.time, timestamp);
         requests.forget(state.time);
         outcome = new ModelOutcome();
@@ -384,7 +388,10 @@ public final class ModelExchange implements ExchangeFacts {
                 && outcome.reason != RejectReason.OVERLOADED
                 && outcome.reason != RejectReason.DEPOSIT_NOT_CHECKED
                 && !outcome.reason.name().endsWith("_CAPACITY");
-        if (remembered && room != null && rememberUntil(command) >= state.time) {
+        final boolean paysOrMoves = command.templateId == RequestWithdrawalDecoder.TEMPLATE_ID
+                || command.templateId == TransferDecoder.TEMPLATE_ID;
+        final boolean leavesIdFree = state.encodingVersion >= 14 && paysOrMoves && outcome.reason != RejectReason.NONE;
+        if (remembered && !leavesIdFree && room != null && rememberUntil(command) >= state.time) {
             requests.remember(command, outcome, rememberUntil(command), room);
         }
         return outcome.encode(command, false);

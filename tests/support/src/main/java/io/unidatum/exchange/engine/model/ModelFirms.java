@@ -69,6 +69,9 @@ final class ModelFirms {
         Rejected.when(d.amount() <= 0 || from == to, RejectReason.INVALID_AMOUNT);
         Rejected.when(from.blocked || state.encodingVersion >= 9 && to.blocked, RejectReason.ACCOUNT_BLOCKED);
         final BigInteger amount = Exact.of(d.amount());
+        if (state.encodingVersion >= 14 && !state.available(from, d.assetId()).equals(amount)) {
+            exchange.assets.checkDecimals(d.assetId(), d.amount());
+        }
         Rejected.when(state.available(from, d.assetId()).compareTo(amount) < 0, RejectReason.INSUFFICIENT_BALANCE);
         if (!from.total(d.assetId()).equals(amount)) {
             exchange.capacity.checkBalance(to, d.assetId());

@@ -40,6 +40,7 @@ final class ModelInstrument {
     long durationAfterHalt;
     boolean keepsStatus;
     long lastPrice;
+    long reference;
     long sequence;
 
     ModelInstrument(

@@ -2,6 +2,7 @@ package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -98,7 +99,11 @@ final class ModelMatching {
 
     /** Handles an order's unmatched remainder, on arrival or after an auction. */
     void leave(final ModelOrder taker, final boolean usedUp) {
-        if (taker.standby || taker.isMarketType() && state.isStopLoss(taker)) {
+        final boolean hasActiveExits =
+                taker.listType == ListType.BRACKET && !taker.isExit() && taker.leaves < taker.quantity;
+        final boolean waits =
+                state.isLastingStop(taker) && !ModelOrder.endsByItself(taker.timeInForce) && !hasActiveExits;
+        if (taker.isMarketType() ? waits : taker.standby) {
             standBy(taker);
         } else if (taker.isMarketType()) {
             cancel(taker, usedUp ? CancelReason.NO_LIQUIDITY : CancelReason.PROTECTION_PRICE);
@@ -141,7 +146,7 @@ final class ModelMatching {
     }
 
     private void displace(final ModelOrder maker, final ModelOrder taker) {
-        if (state.isStopLoss(maker) && (maker.persistent || state.isStopLoss(taker))) {
+        if (state.isLastingStop(maker) && (maker.persistent || state.isLastingStop(taker))) {
             standBy(maker);
         } else {
             cancel(maker, CancelReason.SELF_TRADE);
@@ -209,6 +214,9 @@ final class ModelMatching {
         exchange.lists.onFill(maker, quantity);
         exchange.lists.onFill(taker, quantity);
         instrument.lastPrice = price;
+        if (auction || instrument.reference == 0) {
+            instrument.reference = price;
+        }
         prices.add(price);
         final ModelOrder makersStop = shrinkStop(maker, quantity);
         final ModelOrder takersStop = shrinkStop(taker, quantity);
@@ -238,12 +246,12 @@ final class ModelMatching {
     }
 
     /**
-     * Reduces the persistent stop linked to an order by the quantity of that order's fill, and returns the stop.
+     * Reduces the shrinking stop linked to an order by the quantity of that order's fill, and returns the stop.
      * Returns null, and changes nothing, if there is no such stop or the fill would use it up.
      */
     private ModelOrder shrinkStop(final ModelOrder order, final long quantity) {
         final ModelOrder stop = order.partner;
-        if (stop == null || !stop.persistent || stop.leaves == quantity) {
+        if (stop == null || !stop.isShrinking() || stop.leaves == quantity) {
             return null;
         }
         stop.quantity -= quantity;

@@ -60,7 +60,7 @@ final class ModelNewLists {
                                         || o.isIceberg()
                                         || o.reduceOnly),
                 RejectReason.UNSUPPORTED);
-        Rejected.when(entry != null && entry.persistent, RejectReason.UNSUPPORTED);
+        Rejected.when(entry != null && entry.isShrinking(), RejectReason.UNSUPPORTED);
         exchange.newOrders.check(first);
         if (entry == null) {
             exchange.newOrders.check(stop);
@@ -183,7 +183,7 @@ final class ModelNewLists {
 
     static void checkApart(final ModelOrder lead, final ModelOrder stop) {
         Rejected.when(Long.compare(level(lead), stop.stop) != (lead.isBuy() ? -1 : 1), RejectReason.INVALID_OCO);
-        Rejected.when(stop.persistent && stop.isBuy() && stop.price <= lead.price, RejectReason.INVALID_OCO);
+        Rejected.when(stop.isShrinking() && stop.isBuy() && stop.price <= lead.price, RejectReason.INVALID_OCO);
     }
 
     private void checkNotTriggeredBy(final ModelOrder entry, final ModelOrder exit) {

@@ -91,16 +91,16 @@ final class ModelNewOrders {
         order.trailingRate = rate(d);
 
         order.rejectIfTriggered = d.flags().rejectIfTriggered();
-        readExitOptions(order, d.flags(), state.prevention(d.selfTradePreventionRaw()));
+        readExitOptions(order, d.flags(), d.selfTradePreventionRaw());
         return order;
     }
 
-    static void readExitOptions(
-            final ModelOrder order, final OrderFlagsDecoder flags, final SelfTradePrevention given) {
-        order.hasChosenPrevention = given != SelfTradePrevention.NULL_VAL;
+    void readExitOptions(final ModelOrder order, final OrderFlagsDecoder flags, final short prevention) {
+        order.hasChosenPrevention = state.prevention(prevention) != SelfTradePrevention.NULL_VAL;
+        order.shrinks = flags.shrinks() && order.isStop();
         order.persistent = flags.persistent() && order.isStop();
         order.keepOnDisconnect = flags.keepOnDisconnect();
-        if (order.persistent) {
+        if (order.persistent || state.encodingVersion >= 14 && order.isStop()) {
             order.preventSelfTradesAsStopLoss();
         }
         if (order.keepOnDisconnect) {
@@ -181,9 +181,10 @@ final class ModelNewOrders {
         Rejected.when(state.encodingVersion < 2 && isNew(d), RejectReason.UNSUPPORTED);
         Rejected.when(type == OrderType.MARKET && !ends, RejectReason.UNSUPPORTED);
         Rejected.when(d.flags().postOnly() && (!limitLike || ends), RejectReason.UNSUPPORTED);
-        Rejected.when(waitsForMarket && ends, RejectReason.UNSUPPORTED);
+        final boolean mayEnd = state.encodingVersion >= 14 && type != OrderType.TAKE_PROFIT;
+        Rejected.when(waitsForMarket && ends && !mayEnd, RejectReason.UNSUPPORTED);
         Rejected.when(
-                d.flags().persistent()
+                (d.flags().persistent() || d.flags().shrinks())
                         && !Set.of(OrderType.STOP, OrderType.STOP_LIMIT, OrderType.TRAILING_STOP)
                                 .contains(type),
                 RejectReason.UNSUPPORTED);
@@ -276,6 +277,9 @@ final class ModelNewOrders {
             final ModelOrder best = state.best(order.instrument, ModelState.opposite(order.side));
             Rejected.when(best == null, RejectReason.NO_LIQUIDITY);
             reference = best.price;
+            final boolean isNear =
+                    exchange.references.bound(order, Exact.of(reference)).equals(Exact.of(reference));
+            Rejected.when(!isNear, RejectReason.NO_LIQUIDITY);
             rules.checkWorth(order, reference);
         } else if (order.type == OrderType.TRAILING_STOP) {
             trail(order);
@@ -284,7 +288,8 @@ final class ModelNewOrders {
         if (order.isMarketType()) {
             final BigInteger protection = Exact.protection(reference, order.instrument, order.side);
             Rejected.when(Exact.exceeds63Bits(protection), RejectReason.NOTIONAL_OVERFLOW);
-            order.price = protection.longValueExact();
+            order.price = (order.type == OrderType.MARKET ? exchange.references.bound(order, protection) : protection)
+                    .longValueExact();
         }
         if (order.quoteAmount.signum() != 0) {
             order.quantity = new ModelQuoteAmount(exchange).quantity(order);

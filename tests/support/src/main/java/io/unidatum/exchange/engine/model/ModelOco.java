@@ -44,8 +44,8 @@ final class ModelOco {
         stop.stop = d.stopPrice();
         stop.rejectIfTriggered = d.flags().rejectIfTriggered();
         stop.clientOrderId = d.stopClientOrderId();
-        ModelNewOrders.readExitOptions(limit, d.flags(), exchange.state.prevention(d.selfTradePreventionRaw()));
-        ModelNewOrders.readExitOptions(stop, d.flags(), exchange.state.prevention(d.selfTradePreventionRaw()));
+        exchange.newOrders.readExitOptions(limit, d.flags(), d.selfTradePreventionRaw());
+        exchange.newOrders.readExitOptions(stop, d.flags(), d.selfTradePreventionRaw());
         check(limit, stop);
 
         account.countOrder(exchange.state.time);

@@ -63,6 +63,7 @@ final class ModelOrder {
 
     boolean rejectIfTriggered;
     boolean persistent;
+    boolean shrinks;
     boolean keepOnDisconnect;
 
     /** Whether the order's command explicitly specified a self-trade prevention mode. */
@@ -107,6 +108,10 @@ final class ModelOrder {
 
     boolean isStop() {
         return isWaitingType() && isRising() == isBuy();
+    }
+
+    boolean isShrinking() {
+        return persistent || shrinks;
     }
 
     boolean isSuspended() {

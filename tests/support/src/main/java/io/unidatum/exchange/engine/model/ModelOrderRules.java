@@ -60,8 +60,15 @@ final class ModelOrderRules {
                 || timeInForce == TimeInForce.NULL_VAL
                 || timeInForce == TimeInForce.SBE_UNKNOWN
                 || prevention == SelfTradePrevention.SBE_UNKNOWN
-                || (flags & ~(state.encodingVersion < 7 ? 0b11 : state.encodingVersion < 9 ? 0b1011 : 0b110_1011)) != 0;
+                || (flags & ~knownFlags()) != 0;
         Rejected.when(unknown, RejectReason.UNKNOWN_ENUM_VALUE);
+    }
+
+    private int knownFlags() {
+        if (state.encodingVersion >= 9) {
+            return state.encodingVersion >= 14 ? 0b1000_0110_1011 : 0b110_1011;
+        }
+        return state.encodingVersion >= 7 ? 0b1011 : 0b11;
     }
 
     /** Whether an iceberg needs at most 100 slices. */

@@ -5,6 +5,7 @@ import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
 import io.unidatum.exchange.sbe.order.MassCancelDecoder;
@@ -29,6 +30,7 @@ final class ModelRequests {
             MassCancelDecoder.TEMPLATE_ID,
             FirmMassCancelDecoder.TEMPLATE_ID,
             KillSwitchDecoder.TEMPLATE_ID,
+            CancelWithdrawalDecoder.TEMPLATE_ID,
             SetConnectionDecoder.TEMPLATE_ID,
             OpenSenderDecoder.TEMPLATE_ID,
             SetDeadManTimerDecoder.TEMPLATE_ID,

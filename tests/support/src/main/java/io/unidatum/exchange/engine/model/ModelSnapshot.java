@@ -189,6 +189,7 @@ final class ModelSnapshot {
                         .ownStatus(i.status)
                         .instrumentSequence(i.sequence)
                         .lastPrice(i.lastPrice)
+                        .referencePrice(i.reference)
                         .statusUntil(i.until)
                         .haltDurationNs(i.haltDuration)
                         .auctionDurationNs(i.auctionDuration)
@@ -288,6 +289,7 @@ final class ModelSnapshot {
                 .rejectIfTriggered(o.rejectIfTriggered)
                 .pending(o.isPending())
                 .persistent(o.persistent)
+                .shrinks(o.shrinks)
                 .keepOnDisconnect(o.keepOnDisconnect)
                 .interrupted(o.interrupted)
                 .standby(o.standby);
@@ -373,10 +375,13 @@ final class ModelSnapshot {
     }
 
     /**
-     * Returns the snapshot version for the active encoding version. Encoding versions 4 and 6 did not change the
+     * Returns the snapshot version for the active encoding version. Encoding versions 4, 6 and 13 did not change the
      * snapshot format.
      */
     private int snapshotVersion() {
+        if (state.encodingVersion >= 14) {
+            return 11;
+        }
         return state.encodingVersion >= 7
                 ? Math.min(state.encodingVersion, 12) - 2
                 : state.encodingVersion >= 5 ? 4 : Math.min(state.encodingVersion, 3);
@@ -403,6 +408,9 @@ final class ModelSnapshot {
     private int knownLength(final MessageEncoderFlyweight encoder) {
         if (encoder instanceof InstrumentStateEncoder && state.encodingVersion < 12) {
             return InstrumentStateEncoder.ownStatusEncodingOffset();
+        }
+        if (encoder instanceof InstrumentStateEncoder && state.encodingVersion < 14) {
+            return InstrumentStateEncoder.referencePriceEncodingOffset();
         }
         if (encoder instanceof AssetStateEncoder && state.encodingVersion < 12) {
             return AssetStateEncoder.displayNameEncodingOffset();

@@ -116,7 +116,11 @@ final class ModelState {
     }
 
     boolean isStopLoss(final ModelOrder order) {
-        return encodingVersion >= 9 && order.isStop() && (order.persistent || order.isExit());
+        return encodingVersion >= 9 && order.isStop() && (order.isShrinking() || order.isExit());
+    }
+
+    boolean isLastingStop(final ModelOrder order) {
+        return encodingVersion >= 14 ? order.isStop() : isStopLoss(order);
     }
 
     ModelOrder findOpen(final ModelAccount account, final long id, final String clientOrderId) {

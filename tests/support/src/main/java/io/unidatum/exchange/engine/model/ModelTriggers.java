@@ -166,6 +166,8 @@ final class ModelTriggers {
         final ModelOrder best = state.best(order.instrument, ModelState.opposite(order.side));
         if (best != null) {
             protect(order, best.price);
+            order.price =
+                    exchange.references.bound(order, Exact.of(order.price)).longValueExact();
         }
         if (order.price != before.price()) {
             exchange.orderEvents.amendedWaiting(order, before, true);
@@ -189,7 +191,7 @@ final class ModelTriggers {
         }
         final ModelOrder limitLeg = order.partner;
         if (limitLeg != null
-                && !(state.isStopLoss(limitLeg) && (limitLeg.persistent || limitLeg.listType == ListType.BRACKET))) {
+                && !(state.isStopLoss(limitLeg) && (limitLeg.isShrinking() || limitLeg.listType == ListType.BRACKET))) {
             // The triggered leg takes its hold from the other leg, whose cancellation releases the rest.
             order.partner = null;
             limitLeg.partner = null;

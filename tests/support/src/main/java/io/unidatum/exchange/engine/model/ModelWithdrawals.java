@@ -4,6 +4,7 @@ import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.EndWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
@@ -84,16 +85,17 @@ final class ModelWithdrawals {
         state.nextWithdrawalId++;
         state.withdrawals.add(withdrawal);
         exchange.outcome.orderId = withdrawal.id;
-        exchange.withdrawalEvents.requested(withdrawal);
+        exchange.withdrawalEvents.requested(withdrawal, d.maxFee());
+    }
+
+    void onCancel(final ModelCommand command) {
+        final long id = command.read(new CancelWithdrawalDecoder()).withdrawalId();
+        exchange.withdrawalEvents.cancelRequested(open(command.account, id));
     }
 
     void onEnd(final ModelCommand command) {
         final EndWithdrawalDecoder d = command.read(new EndWithdrawalDecoder());
-        final ModelWithdrawal withdrawal = state.withdrawals.stream()
-                .filter(w -> w.isOpen && w.id == d.withdrawalId() && w.account.id == command.account)
-                .findFirst()
-                .orElse(null);
-        Rejected.when(withdrawal == null, RejectReason.UNKNOWN_WITHDRAWAL);
+        final ModelWithdrawal withdrawal = open(command.account, d.withdrawalId());
         final boolean paid = d.state() == WithdrawalState.COMPLETED;
         Rejected.when(!paid && d.state() != WithdrawalState.FAILED, RejectReason.UNKNOWN_ENUM_VALUE);
         final long maxNetworkFee = paid ? withdrawal.fee : 0;
@@ -119,6 +121,15 @@ final class ModelWithdrawals {
             state.withdrawals.remove(withdrawal);
             exchange.withdrawalEvents.ended(withdrawal, d.state(), 0, PrincipalKey.NONE, d.reason(), reference);
         }
+    }
+
+    private ModelWithdrawal open(final long account, final long id) {
+        final ModelWithdrawal withdrawal = state.withdrawals.stream()
+                .filter(w -> w.isOpen && w.id == id && w.account.id == account)
+                .findFirst()
+                .orElse(null);
+        Rejected.when(withdrawal == null, RejectReason.UNKNOWN_WITHDRAWAL);
+        return withdrawal;
     }
 
     /** Returns the amount that an account has requested today. */

@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine.model;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
+import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedEncoder;
 import io.unidatum.exchange.sbe.event.OrderAcceptedEncoder;
@@ -55,6 +56,7 @@ final class OrderEventWriter {
                 .rejectIfTriggered(o.rejectIfTriggered)
                 .pending(o.isPending())
                 .persistent(o.persistent)
+                .shrinks(o.shrinks)
                 .keepOnDisconnect(o.keepOnDisconnect);
         writer.add(e, OrderAcceptedEncoder.BLOCK_LENGTH);
         terms(o);
@@ -169,8 +171,12 @@ final class OrderEventWriter {
                 .status(reason == CancelReason.EXPIRED ? OrderStatus.EXPIRED : OrderStatus.CANCELLED)
                 .reason(reason)
                 .displayedQuantity(o.visible);
-        if (rested && o.isIceberg()) {
-            writer.addVersion1(e);
+        if (o.type == OrderType.TRAILING_STOP && state.encodingVersion >= 14) {
+            e.displayedQuantity(OrderCancelledEncoder.displayedQuantityNullValue())
+                    .stopPrice(o.stop);
+            writer.add(e, OrderCancelledEncoder.BLOCK_LENGTH, 9);
+        } else if (rested && o.isIceberg()) {
+            writer.add(e, OrderCancelledEncoder.stopPriceEncodingOffset(), 1);
         } else {
             writer.add(e, OrderCancelledEncoder.displayedQuantityEncodingOffset());
         }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.engine.model;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
+import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedEncoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedEncoder;
@@ -31,7 +32,7 @@ final class WithdrawalEventWriter {
         writer.addVersion2(e);
     }
 
-    void requested(final ModelWithdrawal w) {
+    void requested(final ModelWithdrawal w, final long maxFee) {
         final WithdrawalRequestedEncoder e = writer.next(new WithdrawalRequestedEncoder());
         writer.origin(e.origin());
         e.account(w.account.id)
@@ -43,11 +44,20 @@ final class WithdrawalEventWriter {
                 .available(state.available(w.account, w.asset).longValueExact())
                 .held(state.held(w.account, w.asset).longValueExact())
                 .address(w.address);
-        if (w.beneficiary.isEmpty()) {
+        if (state.encodingVersion >= 14) {
+            writer.add(e.beneficiary(w.beneficiary).maxFee(maxFee), WithdrawalRequestedEncoder.BLOCK_LENGTH, 9);
+        } else if (w.beneficiary.isEmpty()) {
             writer.add(e, WithdrawalRequestedEncoder.beneficiaryEncodingOffset(), 2);
         } else {
-            writer.addVersion8(e.beneficiary(w.beneficiary));
+            writer.add(e.beneficiary(w.beneficiary), WithdrawalRequestedEncoder.maxFeeEncodingOffset(), 8);
         }
+    }
+
+    void cancelRequested(final ModelWithdrawal w) {
+        final WithdrawalCancelRequestedEncoder e = writer.next(new WithdrawalCancelRequestedEncoder());
+        writer.origin(e.origin());
+        e.account(w.account.id).accountSequence(++w.account.sequence).withdrawalId(w.id);
+        writer.add(e, WithdrawalCancelRequestedEncoder.BLOCK_LENGTH, 9);
     }
 
     void ended(

@@ -62,7 +62,7 @@ record Overload(
                 .requestWithdrawal()
                 .assetId(Population.CASH)
                 .amount(Decimal8.ONE)
-                .address("BankAccount" + i));
+                .address("DE89370400440532013000" + i));
     }
 
     /** Places orders for one firm until it is refused, and returns their ids. */
@@ -118,7 +118,7 @@ record Overload(
                 .objectNode()
                 .put("asset", Population.CASH_NAME)
                 .put("amount", "1")
-                .put("address", "BankAccount");
+                .put("address", "DE89370400440532013000");
         results.expect(
                 "reads work at the limits",
                 200,

@@ -47,6 +47,8 @@ final class AccountCases {
                         "withdrawal",
                         RejectReason.INSUFFICIENT_BALANCE,
                         c -> c.requestWithdrawal(USD, 1L << 60, 0, "address")),
+                new CostCase("cancel_withdrawal", NONE, AccountCases::cancelOfNewWithdrawal, x -> {}),
+                rejected("cancel_withdrawal", RejectReason.UNKNOWN_WITHDRAWAL, c -> c.cancelWithdrawal(0)),
                 new CostCase(
                         "sign_up",
                         NONE,
@@ -101,6 +103,13 @@ final class AccountCases {
         final long user = userWithDust(exchange);
         exchange.trade(user, c -> c.requestWithdrawal(USD, 1, 0, "address"));
         return exchange.request(Crowd.ACCOUNTS_SERVICE, user, Commands::closeAccount);
+    }
+
+    private static CostExchange.Request cancelOfNewWithdrawal(final CostExchange exchange) {
+        final long user = userWithDust(exchange);
+        exchange.trade(user, c -> c.requestWithdrawal(USD, 1, 0, "address"));
+        final long id = Response.decode(exchange.machine.response()).orderId();
+        return exchange.request(EngineFixture.GATEWAY, user, c -> c.cancelWithdrawal(id));
     }
 
     private static CostExchange.Request dustOfClosedUser(final CostExchange exchange) {

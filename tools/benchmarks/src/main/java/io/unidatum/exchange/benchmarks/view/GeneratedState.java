@@ -110,6 +110,7 @@ final class GeneratedState {
                 .status(OrderStatus.CANCELLED)
                 .reason(CancelReason.MASS_CANCEL)
                 .displayedQuantity(1)
+                .stopPrice(OrderCancelledEncoder.stopPriceNullValue())
                 .available(1);
         for (int index = 0; index < orders; index++) {
             final long sequence = index + 1;

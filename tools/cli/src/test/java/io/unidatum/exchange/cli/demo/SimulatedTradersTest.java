@@ -38,8 +38,7 @@ class SimulatedTradersTest {
         exchange = new ExchangeRig(folder);
         rest = VertxRestDriver.pooled(HOST, exchange.restPort(), 1, UserError::new);
         for (final String symbol : SYMBOLS) {
-            await().until(() -> rest.call(RestRequest.get("/api/v1/market/" + symbol + "/ticker", 0))
-                    .isOk());
+            await().until(() -> hasLiveTicker(symbol));
         }
         await().until(() -> rest.call(RestRequest.get("/api/v1/account/balance", SimulatedTraders.TAKER))
                         .body()
@@ -114,6 +113,12 @@ class SimulatedTradersTest {
         assertThat(events).startsWith("simulated traders are waiting for the exchange");
         assertThat(SYMBOLS)
                 .allMatch(symbol -> openOrders(SimulatedTraders.MAKER, symbol).isEmpty());
+    }
+
+    /** Without a publisher, a market has a ticker only until its first trade. */
+    private static boolean hasLiveTicker(final String symbol) {
+        final RestResponse ticker = rest.call(RestRequest.get("/api/v1/market/" + symbol + "/ticker", 0));
+        return ticker.isOk() && !ticker.body().path("stale").asBoolean();
     }
 
     private static JsonNode takerBalances() {

@@ -50,7 +50,7 @@ public final class AlarmCases {
                         PostgresCases.unfrozenDatabase()),
                 List.of(LedgerCases.noReconciliation(), CapacityCases.fewWebSockets(), NodeCases.timeAhead()),
                 List.of(LedgerCases.failingBackups()),
-                List.of(LedgerCases.noRehearsal()),
+                List.of(LedgerCases.noRehearsal(), EdgeCases.deadMailServer()),
                 List.of(LedgerCases.lockedLedger(), DiskCases.lateWrites()),
                 List.of(DiskCases.slowJournals()),
                 List.of(WorkerCases.starvedReadModel()),

@@ -2,18 +2,21 @@ package io.unidatum.exchange.drills.alarm;
 
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.LowFileLimit;
+import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Alert cases for gateway, market data and Redis outages, and for file descriptor and heap exhaustion. */
+/** Alert cases for gateway, market data, mail and Redis outages, and for file descriptor and heap exhaustion. */
 final class EdgeCases {
     private static final String MARKET_DATA = "market-data";
 
     private static final String GATEWAY = "gateway";
     private static final String JVM = "EXCHANGE_JAVA_OPTS";
     private static final int CLIENTS = 16;
+    private static final String QUEUE_MESSAGE = "INSERT INTO people.message (recipient, subject, body, expires_at)"
+            + " VALUES ('ann@example.com', 'Drill', '', now() + interval '1 hour')";
 
     private EdgeCases() {}
 
@@ -39,6 +42,19 @@ final class EdgeCases {
                     target.healLast();
                     secondAccounts.get().begin();
                 });
+    }
+
+    static AlarmCase deadMailServer() {
+        return AlarmCase.when(
+                        "an instance of accounts has a mail server that does not run",
+                        target -> {
+                            final String server = "smtp://127.0.0.1:" + FreePorts.contiguous(1);
+                            startAndWatch(
+                                    target, SideProcess.secondAccounts(target).with("MAIL_SERVER", server));
+                            PostgresCases.execute(target, QUEUE_MESSAGE);
+                        },
+                        "MailNotSent")
+                .follow("correct the server or the settings", AlarmTestExchange::heal);
     }
 
     private static void startAndWatch(final AlarmTestExchange target, final SideProcess process) throws IOException {

@@ -120,7 +120,7 @@ final class PostgresCases {
         return target.exchange().dataFolder().resolve("wal-archive");
     }
 
-    private static void execute(final AlarmTestExchange target, final String sql) throws SQLException {
+    static void execute(final AlarmTestExchange target, final String sql) throws SQLException {
         new LedgerQueries(target.exchange()).execute(sql);
     }
 }

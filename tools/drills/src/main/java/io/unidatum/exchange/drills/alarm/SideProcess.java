@@ -5,6 +5,8 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.driver.FreePorts;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Runs, for one case, an additional process that {@code exchange run} does not start. */
 final class SideProcess implements Fault {
@@ -13,6 +15,7 @@ final class SideProcess implements Fault {
     private final String job;
     private final String address;
     private final String[] command;
+    private final Map<String, String> environment = new HashMap<>();
     private Process process;
 
     private SideProcess(final AlarmTestExchange target, final String port, final String... command) {
@@ -38,6 +41,12 @@ final class SideProcess implements Fault {
         return new SideProcess(target, port, "accounts", "--instance", "1", "--accounts-port", port);
     }
 
+    /** Sets a variable, as a secret setting requires. */
+    SideProcess with(final String name, final String value) {
+        environment.put(name, value);
+        return this;
+    }
+
     /** Returns the process's health, or a {@code MissingNode} if it does not respond. */
     JsonNode health() {
         return exchange.getJson("http://" + address + "/health");
@@ -55,7 +64,7 @@ final class SideProcess implements Fault {
 
     @Override
     public void begin() {
-        process = exchange.launch(exchange.dataFolder().resolve("logs/" + job + ".txt"), command);
+        process = exchange.launch(exchange.dataFolder().resolve("logs/" + job + ".txt"), environment, command);
     }
 
     /** Kills the process, and leaves it among the scrape targets. */

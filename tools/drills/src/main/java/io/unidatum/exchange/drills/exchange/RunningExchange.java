@@ -303,9 +303,15 @@ public final class RunningExchange implements AutoCloseable {
 
     /** Starts a long-running command with this exchange's settings. The caller must stop the process. */
     public Process launch(final Path output, final String... arguments) {
+        return launch(output, Map.of(), arguments);
+    }
+
+    /** Launches a command with further environment variables. */
+    public Process launch(final Path output, final Map<String, String> variables, final String... arguments) {
         return Unchecked.get(() -> {
-            final Process process =
-                    command(arguments).redirectOutput(output.toFile()).start();
+            final ProcessBuilder builder = command(arguments).redirectOutput(output.toFile());
+            builder.environment().putAll(variables);
+            final Process process = builder.start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
             return process;
         });
@@ -336,7 +342,8 @@ public final class RunningExchange implements AutoCloseable {
      * publisher, in Prometheus text format.
      */
     public String metrics() {
-        final List<Integer> statusPorts = new ArrayList<>(List.of(ports.rest(0), ports.marketDataStatus(0)));
+        final List<Integer> statusPorts =
+                new ArrayList<>(List.of(ports.rest(0), ports.marketDataStatus(0), ports.accounts()));
         for (int copy = 0; copy < copies("LEDGERS"); copy++) {
             statusPorts.add(ports.ledgerStatus(copy));
         }

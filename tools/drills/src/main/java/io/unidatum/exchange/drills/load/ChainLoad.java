@@ -24,6 +24,7 @@ public final class ChainLoad implements Callable<Void> {
     private static final BigInteger OUTSIDE = new BigInteger("5eed000000000000000000000000000000000000", 16);
     private static final long SMALLEST = 100_000_000;
     private static final long STEP = 100;
+    private static final long CENT = 1_000_000;
     private static final long PAUSE_MS = 200;
 
     private final EthereumDevnet node;
@@ -58,7 +59,7 @@ public final class ChainLoad implements Callable<Void> {
             transfers.add(new Transfer(
                     FIRST_ACCOUNT + i / 2 % ACCOUNTS,
                     i % 2 == 0 ? "ETH" : "USD",
-                    SMALLEST + STEP * i,
+                    SMALLEST + (i % 2 == 0 ? STEP * i : CENT * (i % 100)),
                     "0x" + OUTSIDE.add(BigInteger.valueOf(i)).toString(16)));
         }
     }

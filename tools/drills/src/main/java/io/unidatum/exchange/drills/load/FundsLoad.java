@@ -1,6 +1,5 @@
 package io.unidatum.exchange.drills.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
@@ -17,20 +16,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends DEC deposits and withdrawals for test accounts, one at a time. It records every deposit that the node may have
- * accepted and every acknowledged withdrawal. An in-doubt withdrawal is retried with the same idempotency key while the
- * exchange remembers the key, and is looked up after that.
+ * accepted and every acknowledged withdrawal. An in-doubt withdrawal is retried with the same idempotency key.
  */
 public final class FundsLoad implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final int OK = 200;
     private static final int CREATED = 201;
     private static final int FIRST_SPARE_ACCOUNT = 1_081;
     private static final int SPARE_ACCOUNTS = 5;
     private static final long SLOW_PAUSE_MS = 500;
-    /**
-     * The idempotency window (docs/developers/rest-api.md); after it, the same key would create a second withdrawal.
-     */
-    private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(25);
 
     /**
      * A deposit that was sent.
@@ -58,10 +51,7 @@ public final class FundsLoad implements AutoCloseable {
     private final Map<String, Withdrawal> withdrawals = new ConcurrentHashMap<>();
     private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
     private ObjectNode unanswered;
-    private String unansweredKey;
     private long unansweredAccount;
-    private long unansweredSinceNs;
-    private int count;
 
     /** Creates the load without starting it. */
     public FundsLoad(final RunningExchange exchange, final int firstAccount, final int accounts, final long seed) {
@@ -166,19 +156,15 @@ public final class FundsLoad implements AutoCloseable {
                         BigDecimal.valueOf(10_000_000 + random.nextInt(500_000_000), 8)
                                 .toPlainString())
                 .put("address", address.toString());
-        unansweredKey = "drill-" + count++;
         unansweredAccount = account;
-        unansweredSinceNs = System.nanoTime();
         sendPendingWithdrawal();
     }
 
     private void sendPendingWithdrawal() {
-        if (System.nanoTime() - unansweredSinceNs > REMEMBERED_NS) {
-            findWithdrawalInDoubt();
-            return;
-        }
+        // A key stays used, so it must differ from those of every earlier load, as the address does.
+        final String key = unanswered.path("address").asText();
         final RestResponse response =
-                exchange.trader(unansweredAccount).post("/api/v1/account/withdrawals", unanswered, unansweredKey);
+                exchange.trader(unansweredAccount).post("/api/v1/account/withdrawals", unanswered, key);
         if (response.status() == CREATED) {
             acknowledged(response.text("withdrawal_id"));
         } else if (response.status() < 500) {
@@ -196,22 +182,6 @@ public final class FundsLoad implements AutoCloseable {
                         .longValueExact(),
                 unanswered.path("address").asText());
         withdrawals.put(withdrawal.withdrawalId(), withdrawal);
-        unanswered = null;
-    }
-
-    /** Looks up the in-doubt withdrawal by its unique address. */
-    private void findWithdrawalInDoubt() {
-        final RestResponse response = exchange.trader(unansweredAccount).get("/api/v1/account/withdrawals");
-        if (response.status() != OK) {
-            return;
-        }
-        for (final JsonNode found : response.body().path("withdrawals")) {
-            if (found.path("address").equals(unanswered.path("address"))) {
-                acknowledged(found.path("withdrawal_id").asText());
-                return;
-            }
-        }
-        refusals.merge("no answer", 1, Integer::sum);
         unanswered = null;
     }
 }

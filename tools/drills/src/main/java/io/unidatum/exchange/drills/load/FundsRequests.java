@@ -42,22 +42,14 @@ public final class FundsRequests {
                 .put("asset", asset)
                 .put("amount", BigDecimal.valueOf(amount, 8).toPlainString())
                 .put("address", address);
-        final RetriedRequest request = new RetriedRequest(
-                () -> exchange.trader(account).post(WITHDRAWALS, body, address),
-                () -> exchange.trader(account).get(WITHDRAWALS),
-                list -> list.body().findValuesAsText("address").stream().anyMatch(address::equalsIgnoreCase),
-                System::nanoTime);
-        final List<String> problems = Await.problems("a withdrawal is accepted", TIMEOUT, request::advance);
-        if (!problems.isEmpty()) {
-            throw new IllegalStateException(problems + ": " + request.lastResponse());
-        }
+        retryUntilAccepted(() -> exchange.trader(account).post(WITHDRAWALS, body, address));
     }
 
-    private static RestResponse retryUntilAccepted(final Supplier<RestResponse> query) {
+    private static RestResponse retryUntilAccepted(final Supplier<RestResponse> request) {
         final AtomicReference<RestResponse> response = new AtomicReference<>();
         final List<String> problems = Await.problems("a request is answered", TIMEOUT, () -> {
             try {
-                response.set(query.get());
+                response.set(request.get());
             } catch (final UncheckedIOException ex) {
                 return false;
             }

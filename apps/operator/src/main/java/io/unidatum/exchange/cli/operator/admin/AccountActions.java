@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AccountView;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
-import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -104,9 +102,8 @@ final class AccountActions {
         @Option(
                 names = "--status",
                 paramLabel = "STATUS",
-                description = "active, which also reopens a closed account; or blocked: it cannot place orders or "
-                        + "withdraw, and its owner is not erased. Its open orders stay and can still trade, until "
-                        + "'exchange admin mass-cancel ACCOUNT --firm' cancels them")
+                description = "active, which also reopens a closed account; or blocked, which does what "
+                        + "'exchange admin kill-switch' does")
         private Status status;
 
         @Option(names = "--fee-tier", paramLabel = "TIER", description = "Fee tier")
@@ -153,8 +150,9 @@ final class AccountActions {
                     orderRate == 0
                             ? "no limit of orders a second"
                             : "at most " + Plural.of(orderRate, "order") + " a second");
-            final boolean isPreview = client.isDryRun();
-            applyAndReport(
+            final boolean blocks = status == Status.BLOCKED;
+            final boolean needsKillSwitch = blocks && view().encodingVersion() < EncodingVersions.SAFEGUARDS;
+            final CommandResult result = applyAndReport(
                     client,
                     commands -> commands.account(account)
                             .setAccount()
@@ -164,34 +162,14 @@ final class AccountActions {
                             .maxOrdersPerSecond(orderRate)
                             .reason(reason(reason)),
                     "Account " + account + " is changed: " + terms,
-                    isPreview && status == Status.BLOCKED ? List.of(ordersThatStay()) : List.of());
-            if (status == Status.BLOCKED) {
-                // They are counted after the block, when no more can be placed.
-                out().println(ordersThatStay());
+                    blocks && client.isDryRun()
+                            ? List.of("Its open orders are cancelled, with those of its sub-accounts")
+                            : List.of());
+            if (blocks) {
+                final CommandResult block =
+                        needsKillSwitch ? apply(client, AdminRequests.killSwitch(account, reason(reason))) : result;
+                out().println(RiskActions.cancelledBy(block));
             }
-        }
-
-        /** Describes the open orders of the account and its sub-accounts. A failure to count them fails no block. */
-        private String ordersThatStay() {
-            long count = 0;
-            boolean hasSubAccounts = false;
-            try {
-                for (final StatePage page : state().pages(StateQuery.of(Scope.FIRM, account))) {
-                    for (final AccountView each : page.accounts()) {
-                        if (each.account() == account || each.master().account() == account) {
-                            count += page.openOrderCount(each);
-                            hasSubAccounts |= each.account() != account;
-                        }
-                    }
-                }
-            } catch (final UserError ex) {
-                return Echo.warning("its open orders can still trade, and cannot be counted: " + ex.getMessage());
-            }
-            return count == 0
-                    ? "It has no open orders"
-                    : Echo.warning(Plural.of(count, "order") + (count == 1 ? " stays" : " stay")
-                            + " open and can still trade. To cancel: exchange admin mass-cancel " + account
-                            + (hasSubAccounts ? " --firm" : ""));
         }
 
         private enum Status {

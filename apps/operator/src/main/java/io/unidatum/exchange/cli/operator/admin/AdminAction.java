@@ -21,6 +21,9 @@ import picocli.CommandLine.Mixin;
  * Base class of the {@code exchange admin} actions. It provides the settings, the cluster session and result reporting.
  */
 abstract class AdminAction extends ClusterCommand {
+    /** Room for the 300 characters that the operators' page accepts. */
+    private static final int MAX_CUSTOMER_REASON_BYTES = 900;
+
     @Mixin
     private OperatorSettings operator;
 
@@ -43,6 +46,12 @@ abstract class AdminAction extends ClusterCommand {
     Movement movement() {
         return null;
     }
+
+    /** Called when the operators' page holds the action back for a second operator. It must be safe to repeat. */
+    void onAwaitingApproval() {}
+
+    /** Called when an operator has rejected an action that was awaiting approval. */
+    void onApprovalRefused() {}
 
     @Override
     public final Integer call() {
@@ -186,10 +195,9 @@ abstract class AdminAction extends ClusterCommand {
         }
     }
 
-    /** Checks a reason that a customer will see, and drops the operator's name, which the operators' page prefixes. */
-    final String reasonForCustomer(final String text) {
-        final String prefix = by + ": ";
-        return reason(text.startsWith(prefix) ? text.substring(prefix.length()) : text);
+    /** Checks a reason that a customer will see, and returns it. PostgreSQL stores it, so any language will do. */
+    static String reasonForCustomer(final String text) {
+        return FieldText.utf8("a reason", text, MAX_CUSTOMER_REASON_BYTES);
     }
 
     /** Checks that a reason fits the journal's field, and returns it. */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             DepositInstructionsAction.class,
             WithdrawalActions.Rules.class,
             WithdrawalActions.Listing.class,
-            WithdrawalActions.EndWithdrawal.class,
+            EndWithdrawalAction.class,
             ChecksAction.class,
             HeldActions.class,
             PeopleActions.class,

@@ -123,4 +123,9 @@ final class AdminRequests {
                 .scarceMembers((short) scarceMembers)
                 .reason(reason);
     }
+
+    /** Blocks an account, and cancels its orders and those of its sub-accounts. */
+    static AdminRequest killSwitch(final long account, final String reason) {
+        return commands -> commands.account(account).killSwitch().reason(reason);
+    }
 }

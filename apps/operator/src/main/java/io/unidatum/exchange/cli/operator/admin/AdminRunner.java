@@ -168,6 +168,20 @@ public final class AdminRunner implements AutoCloseable {
         return out.toString().strip();
     }
 
+    /** Tells an action that it now waits for a second operator's approval. */
+    public void awaitApproval(final String name, final Map<String, String> values, final String by) {
+        action(name, values).onBehalfOf(by, null).onAwaitingApproval();
+    }
+
+    /** Tells an action that its approval has been refused. */
+    public void refuseApproval(final String name, final Map<String, String> values) {
+        action(name, values).onApprovalRefused();
+    }
+
+    private AdminAction action(final String name, final Map<String, String> values) {
+        return (AdminAction) parse(words(name, values), new StringWriter()).userObject();
+    }
+
     /**
      * Applies a function to the current state of the exchange. It must not keep or return the views that it reads.
      *

@@ -37,7 +37,7 @@ public final class Bootstrap {
     private static final String LEDGER = "ledger";
 
     /** The latest encoding version, with which a new exchange starts. */
-    static final int ENCODING_VERSION = EncodingVersions.CUTOFFS;
+    static final int ENCODING_VERSION = EncodingVersions.SAFEGUARDS;
 
     /**
      * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,
@@ -143,8 +143,8 @@ public final class Bootstrap {
                 }
             }
             if (isNew) {
-                // Only a new exchange is certain to have the encoding version, and no names of its own.
-                apply(client, displayNames());
+                // Only a new exchange is certain to have the encoding version, and no formats of its own.
+                apply(client, formats());
             }
             if (people != null) {
                 // This comes last, because early encoding versions do not support the accounts role.
@@ -197,9 +197,9 @@ public final class Bootstrap {
         return requests;
     }
 
-    private static List<AdminRequest> displayNames() {
-        return StandardExchange.displayNames().entrySet().stream()
-                .map(asset -> AssetFormat.named(asset.getValue()).request(asset.getKey(), "a new exchange"))
+    private static List<AdminRequest> formats() {
+        return StandardExchange.formats().entrySet().stream()
+                .map(asset -> asset.getValue().request(asset.getKey(), "a new exchange"))
                 .toList();
     }
 

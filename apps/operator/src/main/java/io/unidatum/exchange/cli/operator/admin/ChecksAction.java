@@ -121,10 +121,9 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
                 throw new UserError("name a customer, a deposit or a withdrawal, and --accept or --refuse: see --help");
             } else {
                 final String state = verdict.accept ? "accepted" : "refused";
-                final String done = "The " + what + " " + which + " is " + state;
-                propose(
-                        client,
-                        (verdict.accept ? "Accept the " : "Refuse the ") + what + " " + which + beneficiary(client));
+                final String item = records().describe(what, which);
+                final String done = "The " + item + " is " + state;
+                propose(client, (verdict.accept ? "Accept the " : "Refuse the ") + item + beneficiary(client));
                 beforeChange(client, done);
                 records().decide(what, which, state, reasonForCustomer(reason), by());
                 out().println(done);

@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.WithdrawalView;
-import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.util.stream.Stream;
 
 /**
@@ -10,14 +9,13 @@ import java.util.stream.Stream;
  *
  * @param sequence the sequence of the state that it was read from.
  */
-public record ClusterWithdrawal(WithdrawalView terms, String asset, AccountStatus accountStatus, long sequence) {
+public record ClusterWithdrawal(WithdrawalView terms, String asset, long sequence) {
     /** Returns the withdrawals of a page whose query has requested them. */
     public static Stream<ClusterWithdrawal> of(final StatePage page) {
         return page.withdrawals()
                 .map(terms -> new ClusterWithdrawal(
                         terms,
                         page.view().asset(terms.assetId()).name(),
-                        page.view().account(terms.account()).effectiveStatus(),
                         page.view().sequence()));
     }
 

@@ -11,6 +11,8 @@ import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.order.MoveFundsEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import java.sql.Connection;
+import java.sql.SQLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,6 +52,9 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
             description = "Name of this collection, such as its month. The account's statement shows it")
     private String id;
 
+    @Option(names = "--new-account", description = "Confirm that an account which has never received fees is your own")
+    private boolean isNewAccount;
+
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit log")
     private String reason = "";
 
@@ -59,17 +64,18 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
         final AssetView target = asset(view(), asset);
         final String reference = reference();
         final String recordedReason = reason(reason);
-        checkRecipient();
+        final AccountView recipient = activeRecipient();
         final long units = units(client, target);
         if (units == 0) {
             reportUnchanged("There are no " + fees(target) + " left to collect");
             return;
         }
+        final String owner = confirmedOwner(recipient);
         final byte[] moveId = OneTimeCommand.id("collect-fees " + source + " " + target.assetId(), reference);
 
         final String what = Echo.amount(units, target) + " of " + source + " fees";
         final String where = " to account " + account + ", with the id " + reference;
-        propose(client, "Move " + what + where);
+        propose(client, "Move " + what + where + "\n" + AdminRunner.PAYEE + owner);
         try {
             new OneTimeCommand(postgres, data).apply(moveId, checkedSequence -> {
                 final AdminRequest request = commands -> {
@@ -102,7 +108,7 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
         return FieldText.utf8("an id", id.strip(), ReadableTexts.MAX_PAYMENT_TEXT_LENGTH);
     }
 
-    private void checkRecipient() {
+    private AccountView activeRecipient() {
         final AccountView recipient = account < ReservedAccounts.FIRST_CUSTOMER ? null : state().account(account);
         if (recipient == null) {
             throw new UserError("there is no account " + account + " that can trade and withdraw: create one from "
@@ -111,6 +117,22 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
         if (!recipient.isActive()) {
             throw new UserError("account " + account + " is " + (recipient.isClosed() ? "closed" : "blocked")
                     + ": choose another, or see 'exchange admin set-account --help'");
+        }
+        return recipient;
+    }
+
+    /** Returns the recipient's owner. A mistyped number is usually a customer's, who could withdraw the fees. */
+    private String confirmedOwner(final AccountView recipient) {
+        try (Connection connection = postgres.connections(data, "exchange-fees").getConnection()) {
+            final FeeRecipient known =
+                    FeeRecipient.read(connection, account, recipient.master().account());
+            if (!known.hasReceivedFees() && !isNewAccount) {
+                throw new UserError("account " + account + " has never received fees. It belongs to " + known.owner()
+                        + ". If it is your own, confirm that: see '--new-account'");
+            }
+            return known.owner();
+        } catch (final SQLException ex) {
+            throw postgres.unusable(ex);
         }
     }
 

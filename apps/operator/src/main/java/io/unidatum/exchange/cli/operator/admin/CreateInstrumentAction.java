@@ -51,8 +51,8 @@ final class CreateInstrumentAction extends AdminAction {
             names = "--protection-band",
             paramLabel = "PPM",
             converter = RateConverter.class,
-            description = "How far market orders may trade beyond the best price, in parts per million or with %%; "
-                    + "default: " + BAND + ", which is 10%%")
+            description = "How far market orders may trade beyond the best or reference price, in parts per "
+                    + "million or with %%; default: " + BAND + ", which is 10%%")
     private Integer band;
 
     @Mixin

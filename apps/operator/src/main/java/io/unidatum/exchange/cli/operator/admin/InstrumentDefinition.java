@@ -8,7 +8,7 @@ import io.unidatum.exchange.protocol.Decimal8;
  * @param tickSize the price increment, in units of 10<sup>-8</sup>.
  * @param lotSize the quantity increment, in units of 10<sup>-8</sup>; tick times lot is a multiple of 10<sup>8</sup>.
  * @param maxOrderQuantity the maximum quantity of one order, in units of 10<sup>-8</sup>.
- * @param protectionBand the maximum distance of a market order's fills from the best price, in parts per million.
+ * @param protectionBand how far market orders may trade beyond the best or reference price, in parts per million.
  */
 record InstrumentDefinition(
         long instrumentId,

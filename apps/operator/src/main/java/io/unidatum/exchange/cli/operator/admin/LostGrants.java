@@ -76,7 +76,7 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
 
     private boolean isMissing(final RecordedChange change) throws SQLException {
         return switch (change.event()) {
-            case RecordedChange.WITHDRAWAL -> false;
+            case RecordedChange.WITHDRAWAL, RecordedChange.LOST_WITHDRAWAL, RecordedChange.CANCEL -> false;
             case RecordedChange.DEPOSIT -> !change.flag("onChain") && !ledger.hasDeposit(change);
             // Dust that was moved to the house is back in its closed account, where reconciliation notes it.
             case RecordedChange.BALANCE ->

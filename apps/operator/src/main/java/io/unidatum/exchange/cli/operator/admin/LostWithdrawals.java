@@ -106,7 +106,7 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
             if (isOpen(withdrawal)) {
                 sender.send(
                         describe(withdrawal) + " has failed again",
-                        Repair.admin("end-withdrawal", id, "--failed"),
+                        Repair.admin("end-withdrawal", id, "--failed", "--unpaid"),
                         AdapterCommands.failWithdrawal(withdrawal.account(), id, withdrawal.text("reason"))::encode);
             }
         } else if (!withdrawal.flag("onChain") && ledger.stateOf(withdrawal).isEmpty() && !isBooked(withdrawal)) {

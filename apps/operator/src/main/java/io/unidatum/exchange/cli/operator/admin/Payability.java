@@ -1,14 +1,17 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.WithdrawalStanding.Ending;
+import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +20,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
- * Finds the obstacles to paying open withdrawals by hand. A withdrawal is payable if it has none, and what cannot be
- * read is an obstacle too.
+ * Reads the standing of open withdrawals from the view {@code open_withdrawals}. What cannot be read is an obstacle.
  *
  * <p>An instance serves one command or request: it remembers that PostgreSQL has failed or the ledger is behind, so
  * that a long list waits for them only once. Not thread safe.
@@ -26,104 +28,109 @@ import javax.sql.DataSource;
 public final class Payability {
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final String CHECKS = """
-            SELECT w.withdrawal_id, coalesce(c.state, 'new'), EXISTS (SELECT FROM held_items h
-              WHERE h.kind = 'withdrawal' AND h.item = w.withdrawal_id::text AND h.state <> 'released')
-            FROM withdrawals w LEFT JOIN withdrawal_checks c USING (withdrawal_id)
-            WHERE w.withdrawal_id = ANY (?::bigint[]) AND w.state = 1""";
+
+    /**
+     * The last column is true if the ledger adapter can never end a withdrawal of its own. It no longer pays the asset,
+     * the vault's file lacks the withdrawal, its payment is written off, or DeCoin cannot show whether it was paid.
+     */
+    private static final String STANDINGS = """
+            SELECT withdrawal_id, payer, obstacles, may_be_paid, claimed_at IS NOT NULL, is_signed,
+              NOT ARRAY[asset] <@ (SELECT adapter_assets FROM withdrawal_payers)
+              OR EXISTS (SELECT FROM vault_record WHERE w.withdrawal_id = ANY (unknown_withdrawals))
+              OR EXISTS (SELECT FROM network_payouts p JOIN network_undone_payments u USING (network)
+                WHERE p.withdrawal_id = w.withdrawal_id AND u.transaction_id = ANY (p.transaction_ids)
+                  AND u.is_written_off)
+              OR NOT is_signed AND EXISTS (SELECT FROM held_items
+                WHERE kind = 'withdrawal' AND item = w.withdrawal_id::text AND reason = ? AND state <> 'released')
+              OR NOT is_signed AND EXISTS (SELECT FROM withdrawal_payouts p, settlement_control c
+                WHERE p.withdrawal_id = w.withdrawal_id AND c.stop_reason IS NOT NULL)
+            FROM open_withdrawals w WHERE withdrawal_id = ANY (?::bigint[])""";
 
     private final Supplier<DataSource> database;
-    private boolean isBehind;
-    private boolean hasFailed;
+    private long deadlineNs;
+    private boolean hasWaitedForOffers;
+    private PaymentObstacle doubt;
 
     /** Creates an instance. The supplier may throw a {@link UserError}, for example if the password is unreadable. */
     public Payability(final Supplier<DataSource> database) {
         this.database = database;
     }
 
-    private record Check(String state, boolean isHeld) {}
-
-    /** Returns each withdrawal's obstacles, by its id. */
-    public Map<Long, Set<PaymentObstacle>> obstacles(final List<ClusterWithdrawal> withdrawals) {
-        final Map<Long, Set<PaymentObstacle>> found = new HashMap<>();
-        withdrawals.forEach(withdrawal -> found.put(withdrawal.id(), ofAccount(withdrawal.accountStatus())));
-        if (!withdrawals.isEmpty() && !hasFailed) {
+    /** Returns each withdrawal's standing, by its id. */
+    public Map<Long, WithdrawalStanding> standings(final List<ClusterWithdrawal> withdrawals) {
+        final Map<Long, WithdrawalStanding> found = new HashMap<>();
+        if (!withdrawals.isEmpty() && doubt == null) {
             try (Connection connection = database.get().getConnection()) {
-                addFromLedger(connection, withdrawals, found);
+                found.putAll(awaitStandings(connection, withdrawals));
             } catch (final SQLException | UserError ex) {
-                hasFailed = true;
+                doubt = PaymentObstacle.NO_DATABASE;
             }
         }
-        if (hasFailed || isBehind) {
-            final PaymentObstacle doubt = hasFailed ? PaymentObstacle.NO_DATABASE : PaymentObstacle.LEDGER_BEHIND;
-            found.values().forEach(obstacles -> obstacles.add(doubt));
-        }
+        final WithdrawalStanding unknown = new WithdrawalStanding(
+                Ending.UNKNOWN, Set.of(doubt == null ? PaymentObstacle.NOT_OPEN_IN_LEDGER : doubt));
+        withdrawals.forEach(withdrawal -> found.putIfAbsent(withdrawal.id(), unknown));
         return found;
     }
 
-    private static Set<PaymentObstacle> ofAccount(final AccountStatus status) {
-        return switch (status) {
-            case ACTIVE -> EnumSet.noneOf(PaymentObstacle.class);
-            case CLOSED -> EnumSet.of(PaymentObstacle.ACCOUNT_CLOSED);
-            default -> EnumSet.of(PaymentObstacle.ACCOUNT_BLOCKED);
-        };
+    WithdrawalStanding standing(final ClusterWithdrawal withdrawal) {
+        return standings(List.of(withdrawal)).get(withdrawal.id());
     }
 
-    private void addFromLedger(
-            final Connection connection,
-            final List<ClusterWithdrawal> withdrawals,
-            final Map<Long, Set<PaymentObstacle>> found)
-            throws SQLException {
-        // The events that the ledger lacks may pause an asset, or start the hold of a restore.
+    private Map<Long, WithdrawalStanding> awaitStandings(
+            final Connection connection, final List<ClusterWithdrawal> withdrawals) throws SQLException {
+        // The events that the ledger lacks may block an account, cancel a withdrawal or reveal a restore.
         final long sequence = withdrawals.stream()
                 .mapToLong(ClusterWithdrawal::sequence)
                 .max()
                 .orElseThrow();
-        isBehind = isBehind || !awaitLedger(connection, sequence);
-        final Set<String> paused = CheckRecords.pausedAssets(connection);
-        final Map<Long, Check> checks = new HashMap<>();
-        final Object ids = found.keySet().toArray(Long[]::new);
-        Sql.each(
-                connection,
-                CHECKS,
-                row -> checks.put(row.getLong(1), new Check(row.getString(2), row.getBoolean(3))),
-                ids);
-        for (final ClusterWithdrawal withdrawal : withdrawals) {
-            final Set<PaymentObstacle> obstacles = found.get(withdrawal.id());
-            if (paused.contains(withdrawal.asset())) {
-                obstacles.add(PaymentObstacle.ASSET_PAUSED);
-            }
-            final Check check = checks.get(withdrawal.id());
-            if (check != null) {
-                add(check, obstacles);
-            } else if (!isBehind) {
-                obstacles.add(PaymentObstacle.NOT_OPEN_IN_LEDGER);
-            }
-        }
-    }
-
-    private static void add(final Check check, final Set<PaymentObstacle> obstacles) {
-        if (check.isHeld()) {
-            obstacles.add(PaymentObstacle.HELD_ITEM);
-        }
-        if (!check.state().equals("accepted")) {
-            obstacles.add(
-                    switch (check.state()) {
-                        case "waiting" -> PaymentObstacle.CHECK_WAITING;
-                        case "refused" -> PaymentObstacle.CHECK_REFUSED;
-                        default -> PaymentObstacle.NOT_CHECKED;
-                    });
-        }
-    }
-
-    private static boolean awaitLedger(final Connection connection, final long sequence) throws SQLException {
-        final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
+        deadlineNs = System.nanoTime() + CATCH_UP_NS;
         while (LedgerProgress.request(connection, sequence) < sequence) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                return false;
+            if (!tryPause()) {
+                doubt = PaymentObstacle.LEDGER_BEHIND;
+                return Map.of();
             }
-            LockSupport.parkNanos(POLL_NS);
         }
-        return true;
+        Map<Long, WithdrawalStanding> found = read(connection, withdrawals);
+        // The ledger adapter needs a moment to pass on a withdrawal whose last obstacle has just gone.
+        while (!hasWaitedForOffers && isAnyAboutToBeOffered(found) && tryPause()) {
+            found = read(connection, withdrawals);
+        }
+        hasWaitedForOffers = true;
+        return found;
+    }
+
+    private static boolean isAnyAboutToBeOffered(final Map<Long, WithdrawalStanding> standings) {
+        return standings.values().stream().anyMatch(each -> each.obstacles().contains(PaymentObstacle.NOT_OFFERED));
+    }
+
+    private boolean tryPause() {
+        LockSupport.parkNanos(POLL_NS);
+        return System.nanoTime() - deadlineNs < 0;
+    }
+
+    private static Map<Long, WithdrawalStanding> read(
+            final Connection connection, final List<ClusterWithdrawal> withdrawals) throws SQLException {
+        final Map<Long, WithdrawalStanding> found = new HashMap<>();
+        final Object ids = withdrawals.stream().map(ClusterWithdrawal::id).toArray(Long[]::new);
+        Sql.each(connection, STANDINGS, row -> found.put(row.getLong(1), standing(row)), HeldItem.HISTORY_UNKNOWN, ids);
+        return found;
+    }
+
+    private static WithdrawalStanding standing(final ResultSet row) throws SQLException {
+        final Set<PaymentObstacle> obstacles = EnumSet.noneOf(PaymentObstacle.class);
+        for (final String name : (String[]) row.getArray(3).getArray()) {
+            obstacles.add(PaymentObstacle.valueOf(name.toUpperCase(Locale.ROOT)));
+        }
+        final String payer = row.getString(2);
+        if ("adapter".equals(payer)) {
+            obstacles.add(PaymentObstacle.ADAPTER_PAYS);
+            final Ending usual = row.getBoolean(6) ? Ending.SIGNED : Ending.BY_ADAPTER;
+            return new WithdrawalStanding(row.getBoolean(7) ? Ending.MAY_BE_PAID : usual, obstacles);
+        }
+        if (obstacles.isEmpty() && !row.getBoolean(5)) {
+            obstacles.add(PaymentObstacle.NOT_OFFERED);
+        }
+        final Ending known = row.getBoolean(4) ? Ending.MAY_BE_PAID : Ending.NEVER_PAYABLE;
+        return new WithdrawalStanding(payer == null ? Ending.UNKNOWN : known, obstacles);
     }
 }

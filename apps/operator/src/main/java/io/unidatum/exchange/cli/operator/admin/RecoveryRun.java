@@ -3,11 +3,13 @@ package io.unidatum.exchange.cli.operator.admin;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
 import io.unidatum.exchange.cli.operator.recovery.LoginComparison;
+import io.unidatum.exchange.cli.operator.recovery.LostKeys;
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.ReplacedDatabase;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
+import io.unidatum.exchange.custody.WithdrawalClaims;
 import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -87,17 +89,24 @@ final class RecoveryRun {
             Sql.execute(connection, LOCK);
             final RestoredLedger ledger = new RestoredLedger(connection);
             final List<ReplacedDatabase> replaced = prepare(ledger);
+            if (!dryRun && ledger.hasClaims()) {
+                WithdrawalClaims.distrust(connection);
+            }
             final List<RecordedChange> changes = ledger.changesOf(replaced);
             final RepairSender sender = new RepairSender(client, dryRun, out);
             final Revocations revocations = new Revocations(ledger, sender, ownKey);
             final LostWithdrawals withdrawals = new LostWithdrawals(ledger, sender, revocations);
             final Set<Repair> ofLogins = new LinkedHashSet<>();
 
+            if (!dryRun) {
+                new LostKeys(connection).keep(changes);
+            }
             revocations.revoke(changes);
             for (final ReplacedDatabase each : replaced) {
                 ofLogins.addAll(new LoginComparison(ledger, each, sender::report).run(dryRun, revocations::block));
             }
             withdrawals.book(changes);
+            new LostCancels(ledger, sender).repeat(changes);
             revocations.close(changes);
             if (replaced.isEmpty()) {
                 // A takeover need not wait for the ledger: the gateways know the keys from the nodes.

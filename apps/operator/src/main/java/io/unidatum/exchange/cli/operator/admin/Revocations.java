@@ -57,12 +57,12 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
         }
     }
 
-    /** Blocks an account. The ledger does not say whether the lost block has cancelled orders, so this one does. */
+    /** Blocks an account, which cancels its orders. */
     void block(final long account) {
         sender.send(
                 "Account " + account + " is blocked, and its orders are cancelled",
                 Repair.admin("kill-switch", account),
-                commands -> commands.account(account).killSwitch().reason(REASON));
+                AdminRequests.killSwitch(account, REASON));
     }
 
     /** Revokes a key that its owner's list lacks. */

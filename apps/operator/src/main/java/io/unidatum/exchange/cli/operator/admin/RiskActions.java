@@ -11,6 +11,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
+import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.Locale;
@@ -23,6 +24,12 @@ final class RiskActions {
     private static final String ALL = "all";
 
     private RiskActions() {}
+
+    /** Counts the orders that a block has cancelled. Its first event is the change of the account. */
+    static String cancelledBy(final CommandResult block) {
+        final long orders = block.lastSequence() - block.firstSequence();
+        return Plural.of(orders, "order") + (orders == 1 ? " is" : " are") + " cancelled";
+    }
 
     @Command(
             name = "account-limits",
@@ -235,11 +242,8 @@ final class RiskActions {
 
         @Override
         void run(final OperatorClient client) {
-            final CommandResult result = apply(
-                    client, commands -> commands.account(account).killSwitch().reason(reason(reason)));
-            out().println("Account " + account + " is blocked and "
-                    + (result.lastSequence() - result.firstSequence()) + " orders are cancelled (sequence "
-                    + result.lastSequence() + ")");
+            final CommandResult result = apply(client, AdminRequests.killSwitch(account, reason(reason)));
+            out().println("Account " + account + " is blocked and " + cancelledBy(result) + Echo.sequence(result));
             warnIfClosed();
         }
 

@@ -25,6 +25,9 @@ public final class StandardExchange {
     public static final int ETH = 4;
     private static final int TEN_PERCENT = 100_000;
 
+    /** A bank pays only whole cents. */
+    private static final int USD_DECIMALS = 2;
+
     private StandardExchange() {}
 
     static Map<Integer, String> assets() {
@@ -36,8 +39,12 @@ public final class StandardExchange {
         return assets;
     }
 
-    static Map<Integer, String> displayNames() {
-        return new TreeMap<>(Map.of(DEC, "DeCoin", USD, "US dollar", BTC, "Bitcoin", ETH, "Ether"));
+    static Map<Integer, AssetFormat> formats() {
+        return new TreeMap<>(Map.of(
+                DEC, AssetFormat.named("DeCoin"),
+                USD, new AssetFormat("US dollar", USD_DECIMALS, 1),
+                BTC, AssetFormat.named("Bitcoin"),
+                ETH, AssetFormat.named("Ether")));
     }
 
     static List<InstrumentDefinition> instruments() {

@@ -155,8 +155,8 @@ final class StatusActions {
                 names = "--protection-band",
                 paramLabel = "PPM",
                 converter = RateConverter.class,
-                description = "How far market orders may trade beyond the best price, such as 10%%, or 1 to 999999 "
-                        + "parts per million")
+                description = "How far market orders may trade beyond the best or reference price, such as 10%%, "
+                        + "or 1 to 999999 parts per million")
         private Integer band;
 
         @Option(

@@ -7,15 +7,12 @@ import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
-import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.ArgGroup;
@@ -32,7 +29,10 @@ final class WithdrawalActions {
         @Option(names = "--enable", required = true, description = "Allow withdrawals of the asset")
         private boolean enable;
 
-        @Option(names = "--disable", required = true, description = "Stop new withdrawals; open ones continue")
+        @Option(
+                names = "--disable",
+                required = true,
+                description = "Refuse new withdrawals, and let the open ones wait")
         private boolean disable;
     }
 
@@ -124,7 +124,7 @@ final class WithdrawalActions {
                             ? StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS)
                             : StateQuery.account(account, Detail.WITHDRAWALS),
                     table::add,
-                    table::printUnpayable);
+                    table::finish);
             warnOfPauses();
             return 0;
         }
@@ -143,145 +143,6 @@ final class WithdrawalActions {
                 err.println(Echo.warning("PostgreSQL cannot be used, so it is unknown whether payments are paused"));
             }
             err.flush();
-        }
-    }
-
-    static final class End {
-        @Option(
-                names = "--completed",
-                paramLabel = "TRANSACTION",
-                required = true,
-                description = "It was paid by this transaction (64 hex digits, with or without 0x), or under this "
-                        + "reference of the bank. The customer sees it")
-        private String transaction;
-
-        @Option(
-                names = "--failed",
-                required = true,
-                description = "It was not paid and never will be; releases amount and fee")
-        private boolean failed;
-    }
-
-    @Command(
-            name = "end-withdrawal",
-            description = {
-                "Ends an open withdrawal by hand, for assets without a chain. Repeating it has no effect.",
-                "First make sure that the ledger adapter is not paying it: the exchange does not pay what is "
-                        + "ended here.",
-                "With --completed, it warns if 'exchange admin withdrawals' does not list the withdrawal as payable."
-            },
-            footer = {
-                "",
-                "Example: exchange admin end-withdrawal 17 --completed wire-2026-11-22-0001 --network-fee 0",
-                "Example: exchange admin end-withdrawal 18 --failed --reason \"account closed\""
-            })
-    static final class EndWithdrawal extends AdminAction implements UsesRunningSettings {
-        @Mixin
-        private PostgresSettings postgres;
-
-        @Parameters(paramLabel = "ID", description = "See 'exchange admin withdrawals'")
-        private long id;
-
-        @ArgGroup(multiplicity = "1")
-        private End end;
-
-        @Option(
-                names = "--network-fee",
-                paramLabel = "AMOUNT",
-                description = "With --completed: what the payment cost; the rest of the fee goes to the house. "
-                        + "Default: 0")
-        private String networkFee;
-
-        @Option(
-                names = "--reason",
-                paramLabel = "TEXT",
-                defaultValue = "",
-                description = "Reason for the audit. With --failed, the customer sees it")
-        private String reason;
-
-        @Override
-        void run(final OperatorClient client) {
-            if (end.failed && networkFee != null) {
-                throw new UserError("a failed withdrawal has no network fee: leave out --network-fee");
-            }
-            final ExchangeView view = view();
-            final ClusterWithdrawal open = ClusterWithdrawal.of(
-                            state().read(StateQuery.of(Scope.OWNER_OF_WITHDRAWAL, id, Detail.WITHDRAWALS)))
-                    .filter(each -> each.id() == id)
-                    .findFirst()
-                    .orElse(null);
-            if (open == null) {
-                reportEnded();
-                return;
-            }
-            final WithdrawalView withdrawal = open.terms();
-            final String what = "Withdrawal " + id + " of " + Decimal8.format(withdrawal.amount()) + " " + open.asset()
-                    + " of account " + withdrawal.account();
-            if (end.failed) {
-                propose(client, "Mark as not paid: " + what + beneficiaryLine(withdrawal));
-                applyAndReport(
-                        client,
-                        WithdrawalRequests.fail(withdrawal, reasonForCustomer(reason)),
-                        what + " has failed; amount and fee are available again");
-            } else {
-                complete(client, open, view.asset(withdrawal.assetId()), what);
-            }
-        }
-
-        /** An obstacle only warns, because the bank may have paid already, and the books must then say so. */
-        private void complete(
-                final OperatorClient client, final ClusterWithdrawal open, final AssetView asset, final String what) {
-            final PaymentId payment = payment();
-            final long cost = cost();
-            final String obstacles =
-                    PaymentObstacle.describe(new Payability(() -> postgres.connections(data, "exchange-withdrawal"))
-                            .obstacles(List.of(open))
-                            .get(id));
-            propose(
-                    client,
-                    "Mark as paid: " + what + beneficiaryLine(open.terms())
-                            + (obstacles.isEmpty() ? "" : "\n" + PaymentObstacle.NOT_PAYABLE + obstacles));
-            applyAndReport(
-                    client,
-                    WithdrawalRequests.complete(open.terms(), payment, cost, reason(reason)),
-                    what + " is completed, " + payment.describe() + ", network fee " + Echo.amount(cost, asset),
-                    obstacles.isEmpty() ? List.of() : List.of(Echo.warning("it was not payable: " + obstacles)));
-        }
-
-        /** Only an exact repeat succeeds: another reference may mean that the withdrawal was paid twice. */
-        private void reportEnded() {
-            final EndedWithdrawal ended = findEnded();
-            final String facts = "Withdrawal " + id
-                    + (ended.isCompleted()
-                            ? " is completed already, " + ended.payment() + ", network fee "
-                                    + Echo.amount(ended.networkFee(), view().asset(ended.assetId()))
-                            : " has failed already");
-            final boolean isRepeat = end.failed ? !ended.isCompleted() : ended.isPaidBy(payment(), cost());
-            if (!isRepeat) {
-                throw new UserError(facts + ", and cannot end differently");
-            }
-            reportUnchanged(facts);
-        }
-
-        private EndedWithdrawal findEnded() {
-            final String notOpen = "there is no open withdrawal " + id;
-            final Optional<EndedWithdrawal> ended;
-            try (Connection connection =
-                    postgres.connections(data, "exchange-withdrawal").getConnection()) {
-                new LedgerPayments(connection).await(view().sequence());
-                ended = EndedWithdrawal.find(connection, id);
-            } catch (final SQLException | UserError ex) {
-                throw new UserError(notOpen + ", and the ledger cannot tell whether it has ended: " + ex.getMessage());
-            }
-            return ended.orElseThrow(() -> new UserError(notOpen + ": see 'exchange admin withdrawals'"));
-        }
-
-        private PaymentId payment() {
-            return new PaymentId(FieldText.decoded("the reference", end.transaction));
-        }
-
-        private long cost() {
-            return networkFee == null ? 0 : decimal(networkFee);
         }
     }
 

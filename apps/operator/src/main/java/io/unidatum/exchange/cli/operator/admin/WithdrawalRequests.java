@@ -24,15 +24,14 @@ final class WithdrawalRequests {
     }
 
     /** Before encoding version 12, nodes ignore the readable reference. */
-    static AdminRequest complete(
-            final WithdrawalView withdrawal, final PaymentId payment, final long networkFee, final String reason) {
+    static AdminRequest complete(final WithdrawalView withdrawal, final PaymentId payment, final long networkFee) {
         return commands -> {
             final EndWithdrawalEncoder command =
                     commands.account(withdrawal.account()).endWithdrawalWithReference();
             command.withdrawalId(withdrawal.withdrawalId())
                     .networkFee(networkFee)
                     .state(WithdrawalState.COMPLETED)
-                    .reason(reason)
+                    .reason("")
                     .reference(payment.readable());
             Hash256.put(command.transactionId(), payment.bytes());
         };

@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Prints the payable withdrawals, and then the others in groups, each below a warning. The warnings go to the error
- * stream, because scripts read the table. They name their withdrawals, in case the two streams are read apart.
+ * stream, because scripts read the table. The rows are marked too, in case the two streams are read apart.
  */
 final class WithdrawalTable {
     private static final String COLUMNS =
@@ -28,6 +28,7 @@ final class WithdrawalTable {
     /** The cluster's capacity for open withdrawals limits the size of this map. */
     private final Map<String, List<ClusterWithdrawal>> unpayableByReason = new TreeMap<>();
 
+    private final List<ClusterWithdrawal> mayBePaid = new ArrayList<>();
     private Table table;
 
     WithdrawalTable(final PrintWriter out, final PrintWriter err, final Payability payability) {
@@ -42,36 +43,49 @@ final class WithdrawalTable {
             table = new Table(out, COLUMNS);
         }
         final List<ClusterWithdrawal> withdrawals = ClusterWithdrawal.of(page).toList();
-        final Map<Long, Set<PaymentObstacle>> obstacles = payability.obstacles(withdrawals);
+        final Map<Long, WithdrawalStanding> standings = payability.standings(withdrawals);
         for (final ClusterWithdrawal withdrawal : withdrawals) {
-            final Set<PaymentObstacle> own = obstacles.get(withdrawal.id());
-            if (own.isEmpty()) {
-                print(withdrawal);
+            final WithdrawalStanding standing = standings.get(withdrawal.id());
+            if (standing.mayBePaid()) {
+                mayBePaid.add(withdrawal);
+            }
+            if (standing.isPayable()) {
+                print(withdrawal, "");
             } else {
                 unpayableByReason
-                        .computeIfAbsent(PaymentObstacle.describe(own), reason -> new ArrayList<>())
+                        .computeIfAbsent(PaymentObstacle.describe(standing.obstacles()), reason -> new ArrayList<>())
                         .add(withdrawal);
             }
         }
     }
 
-    void printUnpayable() {
-        unpayableByReason.forEach((reason, withdrawals) -> {
-            for (int from = 0; from < withdrawals.size(); from += MAX_IDS_PER_WARNING) {
-                printGroup(reason, withdrawals.subList(from, Math.min(from + MAX_IDS_PER_WARNING, withdrawals.size())));
-            }
-        });
+    /** Prints the withdrawals that are not payable, and then says which ones may have been paid. */
+    void finish() {
+        unpayableByReason.forEach((reason, withdrawals) -> inGroups(withdrawals, group -> {
+            tell(Echo.warning("do not pay " + name(group) + ": " + reason));
+            group.forEach(each -> print(each, " DO NOT PAY"));
+        }));
+        inGroups(mayBePaid, group -> tell("Note: " + name(group) + " may have been paid"));
     }
 
-    private void printGroup(final String reason, final List<ClusterWithdrawal> group) {
-        final String ids = group.stream().map(each -> Long.toString(each.id())).collect(Collectors.joining(", "));
+    private static void inGroups(final List<ClusterWithdrawal> all, final Consumer<List<ClusterWithdrawal>> action) {
+        for (int from = 0; from < all.size(); from += MAX_IDS_PER_WARNING) {
+            action.accept(all.subList(from, Math.min(from + MAX_IDS_PER_WARNING, all.size())));
+        }
+    }
+
+    private static String name(final List<ClusterWithdrawal> group) {
+        return (group.size() == 1 ? "withdrawal " : "withdrawals ")
+                + group.stream().map(each -> Long.toString(each.id())).collect(Collectors.joining(", "));
+    }
+
+    private void tell(final String line) {
         out.flush();
-        err.println(Echo.warning("do not pay withdrawal" + (group.size() == 1 ? " " : "s ") + ids + ": " + reason));
+        err.println(line);
         err.flush();
-        group.forEach(this::print);
     }
 
-    private void print(final ClusterWithdrawal withdrawal) {
+    private void print(final ClusterWithdrawal withdrawal, final String mark) {
         final WithdrawalView terms = withdrawal.terms();
         table.row(
                 terms.withdrawalId(),
@@ -80,6 +94,6 @@ final class WithdrawalTable {
                 Decimal8.format(terms.amount()),
                 Decimal8.format(terms.fee()),
                 Instant.ofEpochSecond(0, terms.requestedTime()),
-                WithdrawalActions.payee(terms));
+                WithdrawalActions.payee(terms) + mark);
     }
 }

@@ -40,6 +40,9 @@ final class ChangeQueries {
                 'id', withdrawal_id::text, 'assetId', asset_id, 'amount', amount::text, 'address', address,
                 'state', state, 'networkFee', network_fee::text, 'transaction', encode(transaction_id, 'hex'),
                 'reference', to_jsonb(w) ->> 'reference', 'reason', reason,
+                'requestId', request_id, 'fee', fee::text, 'maxFee', to_jsonb(w) ->> 'max_fee',
+                'requestedAt', requested_at, 'beneficiaryHash',
+                encode(sha256(convert_to(coalesce(to_jsonb(w) ->> 'beneficiary', ''), 'UTF8')), 'hex'),
                 'onChain', CASE state WHEN 1 THEN asset_id IN (SELECT asset_id FROM chain_assets)
                   ELSE EXISTS (SELECT FROM network_payouts p WHERE p.withdrawal_id = w.withdrawal_id)
                     OR EXISTS (SELECT FROM settlement_transfers t
@@ -52,6 +55,15 @@ final class ChangeQueries {
             SELECT DISTINCT ON (asset_id) 0::bigint, changed_at, 'DepositInstructions', NULL::bigint,
               jsonb_build_object('assetId', asset_id, 'text', text) AS details
             FROM deposit_instruction_changes ORDER BY asset_id, change_id DESC""";
+
+    /** All withdrawals that earlier recoveries have found lost, since a backup may be older than those recoveries. */
+    private static final String LOST_WITHDRAWALS = """
+            SELECT 0::bigint, changed_at, 'LostWithdrawal', account_id, jsonb_build_object(
+              'id', withdrawal_id::text, 'asset', asset, 'amount', amount::text, 'address', address, 'state', state,
+              'transaction', transaction_id, 'reference', reference, 'reason', reason, 'requestId', request_id,
+              'fee', fee::text, 'maxFee', max_fee::text, 'requestedAt', requested_at,
+              'beneficiaryHash', beneficiary_hash, 'sequence', sequence::text)
+            FROM lost_withdrawals""";
 
     private static final String WITH_NAMES = """
             SELECT sequence, occurred_at, event, account_id, details || jsonb_strip_nulls(jsonb_build_object(
@@ -71,8 +83,9 @@ final class ChangeQueries {
                 WHERE person_id = p.person_id ORDER BY 1),
               'codes', ARRAY(SELECT encode(sha256(code_hash), 'hex') FROM people.recovery_code
                 WHERE person_id = p.person_id ORDER BY 1),
-              'addresses', ARRAY(SELECT encode(sha256(convert_to(asset || ' ' || address, 'UTF8')), 'hex')
-                FROM people.withdrawal_address WHERE person_id = p.person_id ORDER BY 1),
+              'addresses', ARRAY(SELECT encode(sha256(convert_to(
+                  concat_ws(' ', asset, address, to_jsonb(a) ->> 'beneficiary'), 'UTF8')), 'hex')
+                FROM people.withdrawal_address a WHERE person_id = p.person_id ORDER BY 1),
               'bookEnds', (SELECT extract(epoch FROM coalesce(ends_at, 'infinity'))::text FROM people.address_book
                 WHERE person_id = p.person_id)) AS details
             FROM people.person p WHERE account IS NOT NULL""";
@@ -93,7 +106,8 @@ final class ChangeQueries {
     static String changes(final Connection connection, final long after) throws SQLException {
         final String instructions =
                 hasTable(connection, "deposit_instruction_changes") ? "UNION ALL (" + INSTRUCTIONS + ")" : "";
-        return WITH_NAMES.formatted(EVENTS.formatted(after, CHAIN_ASSETS) + instructions);
+        final String lost = hasTable(connection, "lost_withdrawals") ? " UNION ALL " + LOST_WITHDRAWALS : "";
+        return WITH_NAMES.formatted(EVENTS.formatted(after, CHAIN_ASSETS) + instructions + lost);
     }
 
     static boolean hasTable(final Connection connection, final String name) throws SQLException {

@@ -37,8 +37,13 @@ public final class LoginComparison {
             + OWNER + " AND encode(sha256(credential_id), 'hex') <> ALL (?)";
     private static final String REMOVE_CODES =
             "DELETE FROM people.recovery_code WHERE " + OWNER + " AND encode(sha256(code_hash), 'hex') <> ALL (?)";
-    private static final String REMOVE_ADDRESSES = "DELETE FROM people.withdrawal_address WHERE " + OWNER
-            + " AND encode(sha256(convert_to(asset || ' ' || address, 'UTF8')), 'hex') <> ALL (?)";
+
+    /** The beneficiary counts, because it names the bank. An extract that 0.6.0 has saved lists entries without it. */
+    private static final String REMOVE_ADDRESSES = "DELETE FROM people.withdrawal_address a WHERE " + OWNER + """
+             AND NOT EXISTS (SELECT FROM (VALUES (to_jsonb(a) ->> 'beneficiary'), (NULL)) AS b (name)
+              WHERE encode(sha256(convert_to(concat_ws(' ', asset, address, b.name), 'UTF8')), 'hex') = ANY (?))
+            """;
+
     private static final String KEEP_BOOK = """
             INSERT INTO people.address_book AS b (person_id, ends_at)
             SELECT person_id, nullif(to_timestamp(?::float8), 'infinity') FROM people.person WHERE account = ?

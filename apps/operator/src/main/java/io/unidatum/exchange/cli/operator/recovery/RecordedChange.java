@@ -21,10 +21,15 @@ import java.time.Instant;
 public record RecordedChange(long sequence, Instant time, String event, long account, JsonNode details) {
     public static final String DEPOSIT = "Deposit";
     public static final String WITHDRAWAL = "Withdrawal";
+
+    /** A withdrawal that an earlier recovery has found lost. Only its key is carried over. */
+    public static final String LOST_WITHDRAWAL = "LostWithdrawal";
+
     public static final String INSTRUCTIONS = "DepositInstructions";
     public static final String ACCOUNT = "AccountChanged";
     public static final String API_KEY = "ApiKeyChanged";
     public static final String BALANCE = "BalanceChanged";
+    public static final String CANCEL = "WithdrawalCancelRequested";
     public static final String PRINCIPAL = "PrincipalChanged";
 
     // The bits of an API key's field "permissions".
@@ -75,6 +80,8 @@ public record RecordedChange(long sequence, Instant time, String event, long acc
         return switch (event) {
             case ACCOUNT -> fields();
             case DEPOSIT, WITHDRAWAL -> fields("id");
+            case CANCEL -> fields("withdrawalId");
+            case LOST_WITHDRAWAL -> fields("id", "asset", "amount", "state", "requestId");
             case BALANCE -> fields("kind", "assetId", "amount", "reason");
             // The restore itself halts every market, which must not count as a repetition.
             case "InstrumentStatusChanged" -> fields("instrumentId", "reason");

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** The database that is in service, with the record of how far each replaced one has been compared with it. */
 public record RestoredLedger(Connection connection) {
-    /** The reason of each debit for a lost withdrawal begins like this, whichever way it was paid. */
+    /** The reason of each debit for a lost withdrawal begins like this. The view {@code lost_payments} relies on it. */
     private static final String PAID = "withdrawal %s, paid by ";
 
     private static final int DIGITS_IN_REASON = 16;
@@ -41,6 +41,9 @@ public record RestoredLedger(Connection connection) {
 
     private static final String WITHDRAWAL_STATE =
             "SELECT state FROM withdrawals WHERE withdrawal_id = ? AND account_id = ? AND amount = ?";
+    private static final String LACKS_CANCEL = """
+            SELECT EXISTS (SELECT FROM withdrawals
+              WHERE withdrawal_id = ? AND account_id = ? AND state = 1 AND cancel_requested_at IS NULL)""";
     private static final String IS_DEBITED = """
             SELECT EXISTS (SELECT FROM admin_audit WHERE account_id = ? AND event = 'BalanceChanged'
               AND starts_with(details ->> 'reason', ?))""";
@@ -65,7 +68,11 @@ public record RestoredLedger(Connection connection) {
 
     /** Whether a ledger adapter has created the tables that a recovery needs. */
     public boolean isMigrated() throws SQLException {
-        return ChangeQueries.hasTable(connection, "replaced_databases");
+        return ChangeQueries.hasTable(connection, "lost_withdrawals");
+    }
+
+    public boolean hasClaims() throws SQLException {
+        return ChangeQueries.hasTable(connection, "withdrawal_claims");
     }
 
     public boolean hasLogins() throws SQLException {
@@ -180,6 +187,11 @@ public record RestoredLedger(Connection connection) {
     /** Whether this ledger has the change itself, or a later one of the same thing. */
     public boolean isSuperseded(final RecordedChange change) throws SQLException {
         return latestLike(change).filter(own -> isSince(own, change)).isPresent();
+    }
+
+    /** Whether the withdrawal of a cancel is open in this ledger, and without a request to cancel it. */
+    public boolean lacksCancel(final RecordedChange cancel) throws SQLException {
+        return Sql.is(connection, LACKS_CANCEL, cancel.number("withdrawalId"), cancel.account());
     }
 
     /** Whether an account was given the same status at that time or later. It may have been unblocked since. */

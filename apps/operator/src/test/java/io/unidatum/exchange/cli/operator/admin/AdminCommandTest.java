@@ -100,10 +100,13 @@ class AdminCommandTest {
                 .contains("the buy orders of all accounts in ETH/USD");
         assertThat(admin(0, "set-account", account, "--status", "blocked", "--max-open-orders", "100"))
                 .startsWith("Account " + account + " is changed: blocked, fee tier 0, at most 100 open orders")
-                .contains("2 orders stay open and can still trade", "exchange admin mass-cancel " + account);
-        assertThat(admin(0, "set-account", account, "--status", "active")).doesNotContain("stay open");
+                .contains("2 orders are cancelled");
+        assertThat(admin(0, "set-account", account, "--status", "active")).doesNotContain("cancelled");
+        try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+            ExchangeTestCluster.accept(gateway, TestCommands.limitOrder(ACCOUNT, 3, Side.BUY, 90 * ONE, ONE));
+        }
         assertThat(admin(0, "kill-switch", account, "--reason", "gone mad"))
-                .startsWith("Account " + account + " is blocked and 2 orders are cancelled");
+                .startsWith("Account " + account + " is blocked and 1 order is cancelled");
         assertThat(admin(0, "show", "accounts")).containsPattern(account + " +BLOCKED");
         assertThat(admin(0, "set-account", account, "--status", "active")).startsWith("Account " + account);
     }

@@ -36,7 +36,7 @@ abstract class BankHarness {
         database = new TestDatabase(TestPostgres.shared());
         exchange = new ExchangeBuilder()
                 .fundedAccounts(20)
-                .ledger(database::configureLedger)
+                .ledgerWithChecks(database::configureLedger)
                 .launch();
         environment = OperatorEnvironment.of(exchange, database, folder);
     }

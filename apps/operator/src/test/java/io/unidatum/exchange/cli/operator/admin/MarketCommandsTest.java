@@ -71,6 +71,9 @@ class MarketCommandsTest {
         }) {
             assertThat(admin(1, command)).contains("needs encoding version 12, and the cluster has 11");
         }
+        bid((int) ExchangeTestCluster.DEC_USD, "1");
+        assertThat(admin(0, "set-account " + ACCOUNT + " --status blocked")).contains("1 order is cancelled");
+        admin(0, "set-account " + ACCOUNT + " --status active");
         assertThat(admin(0, "halt all")).contains("Warning: below encoding version 12");
         assertThat(admin(0, "resume all")).startsWith("Every instrument is open (sequence ");
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.client.view.WithdrawalView;
@@ -15,7 +16,6 @@ import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -49,7 +48,7 @@ class PayingByHandTest {
         exchange = new ExchangeBuilder()
                 .fundedAccounts(8)
                 .then(started -> started.commit(TestCommands.withdrawalRules(USD, 0, 1)))
-                .ledger(database::configureLedger)
+                .ledgerWithChecks(database::configureLedger)
                 .launch();
         final Properties login = new Properties();
         login.setProperty("user", TestPostgres.USER);
@@ -65,11 +64,10 @@ class PayingByHandTest {
     @Test
     void shouldListThePayableFirstAndTheOthersBelowTheirReasons() throws SQLException {
         final long waiting = withdraw(1001, "waiting");
-        final long refused = withdraw(1001, "refused");
-        final long unchecked = withdraw(1001, null);
         final long held = withdraw(1001, "accepted");
         final long payable = withdraw(1001, "accepted");
         final long alsoWaiting = withdraw(1001, "waiting");
+        admin("withdrawals 1001");
         change("INSERT INTO held_items (kind, item, reason, detail) VALUES ('withdrawal', ?, '', '')", "" + held);
 
         final Output list = admin("withdrawals 1001");
@@ -78,19 +76,17 @@ class PayingByHandTest {
                 .containsExactly(
                         "WITHDRAWAL",
                         "" + payable,
-                        "Warning: do not pay withdrawal " + unchecked + ": the check has not been made yet",
-                        "" + unchecked,
                         "Warning: do not pay withdrawals " + waiting + ", " + alsoWaiting + ": the check is waiting",
                         "" + waiting,
                         "" + alsoWaiting,
-                        "Warning: do not pay withdrawal " + refused + ": the check was refused",
-                        "" + refused,
                         "Warning: do not pay withdrawal " + held + ": the payment is a held item",
                         "" + held,
+                        "Note: withdrawals " + held + ", " + payable + " may have been paid",
                         "(sequence");
-        assertThat(list.out().lines().skip(1).limit(6))
+        assertThat(list.out().lines().skip(1).limit(4))
                 .as("the rows that scripts read")
-                .allMatch(row -> row.matches("\\d+ +1001 +USD +100 +0 \\S+Z +DE03"));
+                .allMatch(row -> row.matches(
+                        "\\d+ +1001 +USD +100 +0 \\S+Z +DE03" + (row.startsWith(payable + " ") ? "" : " DO NOT PAY")));
     }
 
     @Test
@@ -135,30 +131,85 @@ class PayingByHandTest {
     }
 
     @Test
-    void shouldStillWorkButCallNothingPayableWithoutPostgres() throws SQLException {
+    void shouldRefundWhatWasPayableOnlyOnAStatementThatItIsUnpaid() throws SQLException {
+        final long id = withdraw(1007, "accepted");
+        admin("withdrawals 1007");
+
+        assertThat(refusal("end-withdrawal " + id + " --failed")).contains("is stopped", "may have been paid");
+        assertThat(admin("withdrawals 1007").both())
+                .contains("do not pay withdrawal " + id + ": it has been cancelled or refused");
+        assertThat(admin("checks").out()).containsPattern("withdrawal +" + id + " +unpayable");
+        assertThat(admin("end-withdrawal " + id + " --failed --unpaid").out()).contains("has failed");
+    }
+
+    @Test
+    void shouldTakeEveryOpenWithdrawalForPossiblyPaidAfterARecovery() throws SQLException {
+        final long id = withdraw(1008, "waiting");
+        change("UPDATE withdrawal_payers SET claims_of = 'the database before a restore'");
+        await().until(() -> number("SELECT count(*) FROM withdrawal_claims WHERE withdrawal_id = " + id) == 1);
+
+        admin("checks withdrawal " + id + " --refuse");
+
+        assertThat(refusal("end-withdrawal " + id + " --failed")).contains("may have been paid");
+        assertThat(admin("end-withdrawal " + id + " --completed wire-8").out()).contains("is completed");
+    }
+
+    @Test
+    void shouldLeaveAWithdrawalToTheAdapterUnlessItsVaultHasLostTheFile() throws SQLException {
+        final long id = withdraw(1003, "waiting");
+        change("INSERT INTO network_payouts VALUES (?, 'ethereum', '{0x01}')", id);
+        change("UPDATE withdrawal_payers SET adapter_assets = '{USD}'");
+        try {
+            admin("checks withdrawal " + id + " --accept");
+            assertThat(admin("withdrawals 1003").both()).contains(id + ": the ledger adapter pays it");
+            assertThat(refusal("end-withdrawal " + id + " --failed --unpaid")).contains("has signed its payment");
+            assertThat(refusal("end-withdrawal " + id + " --completed wire-9")).contains("completes it by itself");
+
+            change("INSERT INTO vault_record VALUES (true, 'new', 0, '{}', ARRAY[?])", id);
+            assertThat(admin("end-withdrawal " + id + " --failed --unpaid").out())
+                    .contains("has failed");
+        } finally {
+            change("UPDATE withdrawal_payers SET adapter_assets = '{}'");
+        }
+    }
+
+    @Test
+    void shouldUseAReferenceTwiceOnlyIfItIsSaidToBeShared() throws SQLException {
+        final long first = withdraw(1006, "accepted");
+        final long second = withdraw(1006, "accepted");
+        admin("end-withdrawal " + first + " --completed SEPA-77");
+
+        assertThat(refusal("end-withdrawal " + second + " --completed sepa77"))
+                .contains("withdrawal " + first + " is already marked as paid");
+        assertThat(admin("end-withdrawal " + second + " --completed SEPA-77 --shared-reference")
+                        .out())
+                .contains("is completed");
+    }
+
+    @Test
+    void shouldNeitherOfferNorEndAnythingWithoutPostgres() throws SQLException {
         final long id = withdraw(1005, "accepted");
         final Map<String, String> settings = new HashMap<>(environment);
         settings.put("POSTGRES_DB", "missing");
 
-        assertThat(admin("withdrawals 1005", settings).both())
+        assertThat(admin("withdrawals 1005", settings, 0).both())
                 .contains("do not pay withdrawal " + id + ": checks and pauses are unknown");
-        assertThat(admin("end-withdrawal " + id + " --completed wire-4", settings)
-                        .out())
-                .contains("is completed", "Warning: it was not payable: checks and pauses are unknown");
+        assertThat(admin("end-withdrawal " + id + " --completed wire-4", settings, 1)
+                        .both())
+                .contains("it is unknown who pays withdrawal " + id);
     }
 
     @Test
     void shouldNotTrustAnAcceptedCheckWhileTheLedgerIsBehind() throws SQLException {
         final long id = withdraw(1006, "accepted");
 
-        assertThat(obstacles(id, AccountStatus.ACTIVE, 1)).isEmpty();
-        assertThat(obstacles(id, AccountStatus.ACTIVE, Long.MAX_VALUE)).containsExactly(PaymentObstacle.LEDGER_BEHIND);
+        assertThat(obstacles(id, 1)).isEmpty();
+        assertThat(obstacles(id, Long.MAX_VALUE)).containsExactly(PaymentObstacle.LEDGER_BEHIND);
     }
 
     @Test
-    void shouldNotPayForAClosedAccountOrWhatTheLedgerLacks() {
-        assertThat(obstacles(777, AccountStatus.CLOSED, 1))
-                .containsExactly(PaymentObstacle.ACCOUNT_CLOSED, PaymentObstacle.NOT_OPEN_IN_LEDGER);
+    void shouldNotPayWhatTheLedgerLacks() {
+        assertThat(obstacles(777, 1)).containsExactly(PaymentObstacle.NOT_OPEN_IN_LEDGER);
     }
 
     @Test
@@ -177,15 +228,15 @@ class PayingByHandTest {
         assertThat(admin("deposit-instructions JPY --text Other").both()).doesNotContain("Warning");
     }
 
-    private static Set<PaymentObstacle> obstacles(final long id, final AccountStatus status, final long sequence) {
+    private static Set<PaymentObstacle> obstacles(final long id, final long sequence) {
         final WithdrawalView terms =
                 new WithdrawalView(id, 1006, USD, 1, 0, "DE03", WithdrawalState.HELD, "", "", 0, 0, 1, "", "");
         return new Payability(() -> ledger)
-                .obstacles(List.of(new ClusterWithdrawal(terms, "USD", status, sequence)))
-                .get(id);
+                .standing(new ClusterWithdrawal(terms, "USD", sequence))
+                .obstacles();
     }
 
-    /** Requests a withdrawal, records its check unless that is null, and returns its id. */
+    /** Requests a withdrawal, decides its check, and returns its id. */
     private static long withdraw(final long account, final String check) throws SQLException {
         final ExchangeTestCluster cluster = exchange.cluster();
         try (TestSession gateway = cluster.connect(cluster.gatewayKey());
@@ -194,10 +245,18 @@ class PayingByHandTest {
             new LedgerPayments(connection)
                     .await(ExchangeTestCluster.accept(gateway, request).lastSequence());
             final long id = Sql.number(connection, "SELECT max(withdrawal_id) FROM withdrawals");
-            if (check != null) {
-                change("INSERT INTO withdrawal_checks VALUES (?, ?, '', 'checks')", id, check);
-            }
+            change(
+                    "INSERT INTO withdrawal_checks VALUES (?, ?, '', 'checks')"
+                            + " ON CONFLICT (withdrawal_id) DO UPDATE SET state = excluded.state",
+                    id,
+                    check);
             return id;
+        }
+    }
+
+    private static long number(final String query) throws SQLException {
+        try (Connection connection = ledger.getConnection()) {
+            return Sql.number(connection, query);
         }
     }
 
@@ -211,11 +270,14 @@ class PayingByHandTest {
     private record Output(String out, String both) {}
 
     private static Output admin(final String line) {
-        return admin(line, environment);
+        return admin(line, environment, 0);
     }
 
-    /** Runs a command that must succeed. */
-    private static Output admin(final String line, final Map<String, String> settings) {
+    private static String refusal(final String line) {
+        return admin(line, environment, 1).both();
+    }
+
+    private static Output admin(final String line, final Map<String, String> settings, final int expected) {
         final String[] arguments = ("admin " + line).split(" ");
         final StringWriter out = new StringWriter();
         final StringWriter both = new StringWriter();
@@ -234,7 +296,7 @@ class PayingByHandTest {
                 }))
                 .setErr(new PrintWriter(both))
                 .execute(arguments);
-        assertThat(exitCode).as(both.toString()).isZero();
+        assertThat(exitCode).as(both.toString()).isEqualTo(expected);
         return new Output(out.toString(), both.toString());
     }
 }

@@ -46,7 +46,7 @@ class RevenueCommandsTest {
         database = new TestDatabase(POSTGRES);
         exchange = new ExchangeBuilder()
                 .fundedAccounts(2)
-                .ledger(database::configureLedger)
+                .ledgerWithChecks(database::configureLedger)
                 .launch();
         environment = OperatorEnvironment.of(exchange, database, folder);
         exchange.commit(TestCommands.createAccount(1200), TestCommands.withdrawalRules(USD, 5 * ONE, ONE));
@@ -65,7 +65,13 @@ class RevenueCommandsTest {
                 .contains("is completed");
 
         assertThat(admin("collect-fees trading usd 1 1200 --id 2026-11"))
+                .contains("account 1200 has never received fees", "--new-account");
+        assertThat(admin("collect-fees trading usd 1 1200 --id 2026-11 --new-account"))
                 .startsWith("Moved 1 USD of trading fees to account 1200, with the id 2026-11 (sequence ");
+        awaitLedger();
+        query("INSERT INTO desk.names VALUES (1002, 'Ann Lee', '') RETURNING name");
+        assertThat(admin("collect-fees trading USD 1 1002 --id 2026-12"))
+                .contains("account 1002 has never received fees. It belongs to Ann Lee");
         assertThat(admin("collect-fees trading USD 1 1200 --id 2026-11")).contains("before; nothing has moved");
         assertThat(admin("collect-fees trading USD 2.01 1200 --id 2026-12")).contains("only 2 USD of trading fees");
         assertThat(admin("collect-fees trading USD all 1200 --id 2026-12")).startsWith("Moved 2 USD");

@@ -110,8 +110,9 @@ class UpgradeCheckTest {
 
     @Test
     void shouldAdviseAStopForANodeThatIsTooOldEvenIfItKnowsTheVersion() throws IOException {
-        final List<MemberEndpoints> tooOld = node(Map.of("encodingVersion", 5, "knownEncodingVersion", 10));
-        final List<MemberEndpoints> recent = node(Map.of("encodingVersion", 5, "knownEncodingVersion", 11));
+        final int limit = UpgradeWindow.MIN_KNOWN_VERSION;
+        final List<MemberEndpoints> tooOld = node(Map.of("encodingVersion", 5, "knownEncodingVersion", limit - 1));
+        final List<MemberEndpoints> recent = node(Map.of("encodingVersion", 5, "knownEncodingVersion", limit));
 
         assertThatThrownBy(() -> KnownVersions.require(tooOld, 6))
                 .isInstanceOf(UserError.class)

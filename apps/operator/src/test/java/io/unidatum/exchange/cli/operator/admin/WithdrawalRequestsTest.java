@@ -35,8 +35,7 @@ class WithdrawalRequestsTest {
     @Test
     void shouldEncodeEitherEnd() {
         final String transaction = "0x07" + "00".repeat(31);
-        WithdrawalRequests.complete(WITHDRAWAL, new PaymentId(transaction), 4, "")
-                .encode(buffer, 1, 2, 3);
+        WithdrawalRequests.complete(WITHDRAWAL, new PaymentId(transaction), 4).encode(buffer, 1, 2, 3);
         final EndWithdrawalDecoder command = new EndWithdrawalDecoder().wrapAndApplyHeader(buffer, 0, header);
         assertThat(command.header().account()).isEqualTo(1001);
         assertThat(command.withdrawalId()).isEqualTo(17);

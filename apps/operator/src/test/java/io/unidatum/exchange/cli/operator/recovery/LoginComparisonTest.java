@@ -48,7 +48,11 @@ class LoginComparisonTest {
                 UPDATE person SET email_key = 'new@example.org' WHERE account = 4;
                 DELETE FROM recovery_code WHERE person_id = 5 AND code_hash = 'a';
                 DELETE FROM withdrawal_address WHERE person_id = 6;
+                UPDATE withdrawal_address SET beneficiary = 'Ann, sort code 20-00-00' WHERE person_id IN (5, 7);
                 INSERT INTO address_book VALUES (6)""");
+        postgres.execute(restored, """
+                UPDATE people.withdrawal_address SET beneficiary = 'Ann, sort code 20-00-00' WHERE person_id = 5;
+                UPDATE people.withdrawal_address SET beneficiary = 'Ann, sort code 11-11-11' WHERE person_id = 7""");
         final ReplacedDatabase extract = extract();
 
         compare(extract, true);
@@ -69,6 +73,7 @@ class LoginComparisonTest {
                 .isEqualTo("3");
         assertThat(column("count(*) FROM people.recovery_code")).isEqualTo("13");
         assertThat(column("people.withdrawal_obstacle(6, 'BTC', 'bc1', now())")).contains("not in your address book");
+        assertThat(column("person_id FROM people.withdrawal_address")).isEqualTo("1 2 3 4 5");
 
         postgres.execute(restored, "UPDATE people.person SET password_hash = 'reset'");
         compare(extract, false);

@@ -13,6 +13,7 @@ import quickfix.Message;
 import quickfix.field.MDEntryType;
 import quickfix.field.MDReqID;
 import quickfix.field.MDReqRejReason;
+import quickfix.field.MDUpdateType;
 import quickfix.field.MarketDepth;
 import quickfix.field.NoMDEntryTypes;
 import quickfix.field.NoRelatedSym;
@@ -63,6 +64,12 @@ record MarketRequest(
             throw new RequestRejected(
                     MDReqRejReason.UNSUPPORTED_SUBSCRIPTIONREQUESTTYPE,
                     "SubscriptionRequestType (263) must be 0, 1 or 2");
+        }
+        if (type == SubscriptionRequestType.SNAPSHOT_UPDATES
+                && message.isSetField(MDUpdateType.FIELD)
+                && message.getInt(MDUpdateType.FIELD) != MDUpdateType.INCREMENTAL_REFRESH) {
+            throw new RequestRejected(
+                    MDReqRejReason.UNSUPPORTED_MDUPDATETYPE, "MDUpdateType (265) must be 1: changes are incremental");
         }
         final String types = types(message);
         return new MarketRequest(

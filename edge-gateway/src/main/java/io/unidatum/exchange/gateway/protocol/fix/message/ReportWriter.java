@@ -137,7 +137,8 @@ public final class ReportWriter {
         }
         if (OrderTypes.isConditional(order.type())) {
             report.setChar(Tags.TRIGGER_DIRECTION, FixValues.direction(order.type(), order.side()));
-            if (terms.stopPrice() != 0) {
+            // With a trailing distance, a TriggerPrice would mean the price at which the order begins to trail.
+            if (terms.stopPrice() != 0 && OrderTypes.hasStopPrice(order.type())) {
                 report.setString(Tags.TRIGGER_PRICE, FixValues.decimal(terms.stopPrice()));
             }
             if (terms.trailingRate() != 0) {

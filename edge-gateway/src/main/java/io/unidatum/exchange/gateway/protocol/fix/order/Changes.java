@@ -24,11 +24,14 @@ final class Changes {
         }
 
         /**
-         * Whether the amendment came from the exchange, which resizes exits and persistent stops. Such an amendment
+         * Whether the amendment came from the exchange, which resizes exits and shrinking stops. Such an amendment
          * must not be treated as the response to a pending replace request.
          */
         private boolean isResizeByExchange(final OrderRecord amended) {
-            return terms != null && (amended.list().id() != 0 || amended.isPersistentStop()) && !hasNewTerms(amended);
+            final boolean mayBeResized = amended.list().id() != 0
+                    || amended.isPersistentStop()
+                    || amended.spec().shrinks();
+            return terms != null && mayBeResized && !hasNewTerms(amended);
         }
 
         private boolean hasNewTerms(final OrderRecord amended) {

@@ -1,19 +1,25 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
+import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
+import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixLogon;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixService;
 import java.util.HashMap;
 import java.util.Map;
+import quickfix.FieldMap;
 import quickfix.FieldNotFound;
+import quickfix.Group;
 import quickfix.IncorrectTagValue;
 import quickfix.Message;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.Account;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
 
 /** The FIX order entry service. Confined to one event loop. */
 public final class FixOrders implements FixService {
@@ -37,7 +43,14 @@ public final class FixOrders implements FixService {
 
     @Override
     public void check(final FixLogon logon) {
-        FixConnectionWatch.check(logon.logon());
+        final Message message = logon.logon();
+        FixConnectionWatch.check(message);
+        if (FixValues.isYes(message, Tags.SUB_ACCOUNTS)
+                || FixValues.isYes(message, Tags.FUNDING_EVENTS)
+                || message.hasGroup(Tags.FURTHER_KEYS)) {
+            throw ApiError.unsupported("SubAccounts (25210), FundingEvents (25204) and NoFurtherKeys (25201) "
+                    + "work only on the port for drop copies");
+        }
     }
 
     @Override
@@ -56,10 +69,11 @@ public final class FixOrders implements FixService {
     public void onMessage(final FixClient client, final Message message)
             throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType {
         final OrderSession session = sessions.get(client);
-        final String own = Long.toUnsignedString(client.caller().account());
-        final String account = message.getOptionalString(Account.FIELD).orElse(own);
-        if (!account.equals(own)) {
-            throw new IncorrectTagValue(Account.FIELD, account, "must be the account of this session, or left out");
+        requireOwnAccount(client, message);
+        if (message.hasGroup(NoOrders.FIELD)) {
+            for (final Group order : message.getGroups(NoOrders.FIELD)) {
+                requireOwnAccount(client, order);
+            }
         }
         final String type = message.getHeader().getString(MsgType.FIELD);
         final int number = message.getHeader().getInt(MsgSeqNum.FIELD);
@@ -94,5 +108,18 @@ public final class FixOrders implements FixService {
     @Override
     public void onClosed(final FixClient client) {
         sessions.remove(client);
+    }
+
+    /** Whether an Account is only the client's own name for it. The exchange's accounts have numbers. */
+    static boolean isLabel(final String account) {
+        return !account.chars().allMatch(Character::isDigit);
+    }
+
+    private static void requireOwnAccount(final FixClient client, final FieldMap fields) throws IncorrectTagValue {
+        final String own = Long.toUnsignedString(client.caller().account());
+        final String account = fields.getOptionalString(Account.FIELD).orElse(own);
+        if (!account.equals(own) && !isLabel(account)) {
+            throw new IncorrectTagValue(Account.FIELD, account, "must be the account of this session, or left out");
+        }
     }
 }

@@ -30,7 +30,6 @@ import quickfix.field.ClOrdID;
 import quickfix.field.ListID;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MsgType;
-import quickfix.field.OrdType;
 import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.Symbol;
@@ -55,6 +54,10 @@ record OrderChanges(Core core) {
             throws FieldNotFound, IncorrectTagValue {
         final String name = message.getString(ClOrdID.FIELD);
         final RequestTime time = session.times().ofCancel(message);
+        if (message.isSetField(OrigClOrdID.FIELD)) {
+            // In FIX 4.4, the cancel of one order also states the list that the order belongs to.
+            message.removeField(ListID.FIELD);
+        }
         final Target target = target(session, message);
         final Changes.Change change = new Changes.Change(number, target.now(), Execution.Kind.CANCELLED, name, null);
         final RequestAlias alias = new RequestAlias(session, Alias.Kind.CANCEL, name);
@@ -218,6 +221,8 @@ record OrderChanges(Core core) {
         final Target target = target(session, message);
         final Target original = original(session, message);
         final AmendRequest terms = OrderReader.terms(message);
+        final RestatedTerms restated = new RestatedTerms(message, core.instruments());
+        final CompletableFuture<?> earlier = session.earlierOutcomes();
         final RequestTime time = session.times().ofOrder(message);
         final Long renamed = session.ids().reportedAs(name);
         if (renamed != null && Repetition.of(message) == Repetition.POSSIBLE_RESEND) {
@@ -244,13 +249,36 @@ record OrderChanges(Core core) {
         change(session, message, type, change, target, alias, () -> {
             // Refuse before the lookup, which would hold up the cancels behind it.
             requireReporting(session, message);
-            return session.lookUp(
-                    named.thenCompose(order -> requireMatch(session.lookups(), message, order, original)), found -> {
-                        requireSame(message, found.known());
-                        redirect(session, change, found.order());
-                        session.onSending();
-                        return core.entry().amend(session.origin("change", name).at(time), found.order(), terms);
-                    });
+            final CompletableFuture<Found> checked = named.thenCompose(
+                            order -> requireMatch(session.lookups(), message, order, original))
+                    .thenCompose(found -> requireSame(session.lookups(), restated, found, earlier));
+            return session.lookUp(checked, found -> {
+                redirect(session, change, found.order());
+                session.onSending();
+                final AmendRequest changed = RestatedTerms.withoutFixedTrigger(terms, found.known());
+                return core.entry().amend(session.origin("change", name).at(time), found.order(), changed);
+            });
+        });
+    }
+
+    /**
+     * Compares the restated terms with the order. The read model may not have the order or its latest quantity yet, so
+     * anything but an agreement is checked again once the earlier requests have taken effect.
+     */
+    private static CompletableFuture<Found> requireSame(
+            final OrderLookups lookups,
+            final RestatedTerms restated,
+            final Found found,
+            final CompletableFuture<?> earlier) {
+        if (restated.isEmpty()
+                || found.known() != null && found.known().isOpen() && restated.agreeWith(found.known())) {
+            return CompletableFuture.completedFuture(found);
+        }
+        return earlier.thenCompose(done -> lookups.caughtUp(found.order())).thenApply(known -> {
+            if (known != null) {
+                restated.require(known);
+            }
+            return new Found(found.order(), known);
         });
     }
 
@@ -397,30 +425,5 @@ record OrderChanges(Core core) {
         return message.getOptionalString(Symbol.FIELD)
                 .map(core.instruments()::require)
                 .orElse(null);
-    }
-
-    /** Rejects a replace whose symbol, side or type differs from the order's, since it may target the wrong order. */
-    private void requireSame(final Message message, final OrderRecord known) {
-        if (known == null) {
-            return;
-        }
-        final InstrumentInfo instrument = instrument(message);
-        if (instrument != null && !instrument.symbol().equals(known.symbol())) {
-            throw other("Symbol (55)", known.compactSymbol());
-        }
-        requireSame(message, quickfix.field.Side.FIELD, "Side (54)", FixValues.side(known.side()));
-        requireSame(message, OrdType.FIELD, "OrdType (40)", FixValues.type(known.type()));
-    }
-
-    private static void requireSame(final Message message, final int field, final String name, final char expected) {
-        final String text = message.getOptionalString(field).orElse(null);
-        if (text != null && !text.equals(String.valueOf(expected))) {
-            throw other(name, String.valueOf(expected));
-        }
-    }
-
-    private static ApiException other(final String field, final String expected) {
-        return new ApiException(
-                400, "OTHER_ORDER", field + ": the order has " + expected + ", which cannot be changed");
     }
 }

@@ -29,6 +29,7 @@ import quickfix.IncorrectTagValue;
 import quickfix.Message;
 import quickfix.field.NoOrders;
 import quickfix.field.OrderQty;
+import quickfix.field.TotNoOrders;
 
 /**
  * Places order lists. A list is either a one-cancels-the-other pair, or an entry order that triggers another order or
@@ -38,6 +39,7 @@ final class OrderLists {
     private static final String KEY = "list";
     private static final int OPO = 25046;
     private static final String FILLED = "3";
+    private static final String RELEASE = "1";
     private static final String CANCEL = "2";
 
     private final Core core;
@@ -153,6 +155,9 @@ final class OrderLists {
                     "ContingencyType (1385): a list is 2 orders of which one cancels the other (1), or an order that "
                             + "triggers 1 or 2 more (2)");
         }
+        if (message.isSetField(TotNoOrders.FIELD) && message.getInt(TotNoOrders.FIELD) != entries.size()) {
+            throw ApiError.unsupported("TotNoOrders (68): a list must come in one message");
+        }
         final boolean isBracket =
                 !isPair && entries.stream().skip(1).noneMatch(exit -> exit.isSetField(OrderQty.FIELD));
         final List<OrderSpec> orders = new ArrayList<>();
@@ -177,15 +182,14 @@ final class OrderLists {
         final String otherLeg = String.valueOf((isPair ? 1 : 3) - index);
         for (final Group instruction : entries.get(index).getGroups(Tags.LIST_INSTRUCTIONS)) {
             final String cause = instruction.getString(Tags.LIST_TRIGGER_INDEX);
+            final String action = instruction.getString(Tags.LIST_ACTION);
             final boolean isRight = instruction.getString(Tags.LIST_TRIGGER).equals(FILLED)
-                    ? !isPair && index > 0 && cause.equals("0")
-                    : isLeg
-                            && cause.equals(otherLeg)
-                            && instruction.getString(Tags.LIST_ACTION).equals(CANCEL);
+                    ? !isPair && index > 0 && cause.equals("0") && action.equals(RELEASE)
+                    : isLeg && cause.equals(otherLeg) && action.equals(CANCEL);
             if (!isRight) {
                 throw ApiError.unsupported("NoListTriggeringInstructions (25010): an order of a pair is cancelled (2) "
-                        + "when the other is activated (1) or partially filled (2); a pending order waits for the "
-                        + "first to be filled (3)");
+                        + "when the other is activated (1) or partially filled (2); a pending order is released (1) "
+                        + "when the first is filled (3)");
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.order;
 
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.MarketNames;
 import io.unidatum.exchange.gateway.core.orders.AmendRequest;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
@@ -24,6 +25,7 @@ import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
+import quickfix.field.Currency;
 import quickfix.field.ExecInst;
 import quickfix.field.ExpireTime;
 import quickfix.field.MaxFloor;
@@ -35,9 +37,13 @@ import quickfix.field.PegOffsetValue;
 import quickfix.field.Price;
 import quickfix.field.StopPx;
 import quickfix.field.Symbol;
+import quickfix.field.TargetStrategy;
 
 /** Reads orders from the fields of a message, or of an entry in a list. Thread safe. */
 record OrderReader(InstrumentDirectory instruments) {
+    static final String POST_ONLY = "6";
+    static final String REDUCE_ONLY = "E";
+
     private static final int PEG_PRICE_TYPE = 1094;
     private static final int SOR = 25032;
     private static final int MAX_BIPS = 9_999;
@@ -52,6 +58,8 @@ record OrderReader(InstrumentDirectory instruments) {
             "PegOffsetType",
             PEG_PRICE_TYPE,
             "PegPriceType",
+            TargetStrategy.FIELD,
+            "TargetStrategy",
             SOR,
             "SOR"));
 
@@ -68,6 +76,7 @@ record OrderReader(InstrumentDirectory instruments) {
         });
         final String name = OrderParser.checkClientOrderId(fields.getString(ClOrdID.FIELD));
         final var instrument = instruments.require(fields.getString(Symbol.FIELD));
+        requireCurrency(fields, instrument.symbol());
         final Side side = side(fields);
         final int bips = bips(fields);
         final OrderType type = type(fields, side, bips != 0);
@@ -93,10 +102,10 @@ record OrderReader(InstrumentDirectory instruments) {
             refuse(fields, Tags.TRIGGER_PRICE, why);
             refuse(fields, StopPx.FIELD, why);
         }
-        final String instructions = fields.getOptionalString(ExecInst.FIELD).orElse("");
-        if (!instructions.matches("[6E]?( [6E])?")) {
-            throw new IncorrectTagValue(ExecInst.FIELD, instructions, "must be 6 (post only), E (reduce only) or both");
+        if (!OrderTypes.isConditional(type)) {
+            refuse(fields, Tags.TRIGGER_DIRECTION, "only orders that wait for a trigger have one");
         }
+        final String instructions = instructions(fields);
         return OrderSpec.builder()
                 .instrumentId(instrument.instrumentId())
                 .side(side)
@@ -104,8 +113,8 @@ record OrderReader(InstrumentDirectory instruments) {
                 .timeInForce(timeInForce)
                 .clientOrderId(name)
                 .prevention(prevention(fields))
-                .postOnly(instructions.indexOf('6') >= 0)
-                .reduceOnly(instructions.indexOf('E') >= 0)
+                .postOnly(instructions.contains(POST_ONLY))
+                .reduceOnly(instructions.contains(REDUCE_ONLY))
                 .price(hasLimit ? required(fields, Price.FIELD) : 0)
                 .quantity(quoteAmount == 0 && isSized ? required(fields, OrderQty.FIELD) : 0)
                 .stopPrice(hasTrigger ? requiredTrigger(fields) : 0)
@@ -122,6 +131,30 @@ record OrderReader(InstrumentDirectory instruments) {
     /** Parses the new terms of an order. Absent fields stay unchanged. */
     static AmendRequest terms(final FieldMap fields) throws IncorrectTagValue {
         return new AmendRequest(amount(fields, Price.FIELD), amount(fields, OrderQty.FIELD), trigger(fields));
+    }
+
+    /**
+     * Refuses a Currency that is foreign to the market. The standard uses the field for the price's currency, and
+     * currency traders for the quantity's, so both of the market's assets are accepted. An amount is always in the
+     * quote asset.
+     */
+    static void requireCurrency(final FieldMap fields, final String symbol) {
+        final String quote = MarketNames.quote(symbol);
+        final String currency = fields.getOptionalString(Currency.FIELD).orElse(quote);
+        final boolean isOfQuantity = symbol.equals(currency + "/" + quote) && !fields.isSetField(CashOrderQty.FIELD);
+        if (!currency.equals(quote) && !isOfQuantity) {
+            throw ApiError.unsupported("Currency (15): must be " + quote + ", or the base asset with OrderQty (38)");
+        }
+    }
+
+    /** Returns ExecInst; empty if there is none. */
+    static String instructions(final FieldMap fields) throws IncorrectTagValue {
+        final String text = fields.getOptionalString(ExecInst.FIELD).orElse("");
+        if (!text.matches("[6E]?( [6E])?")) {
+            throw new IncorrectTagValue(
+                    ExecInst.FIELD, text, "ExecInst (18): must be 6 (post only), E (reduce only) or both");
+        }
+        return text;
     }
 
     static Side side(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
@@ -176,6 +209,10 @@ record OrderReader(InstrumentDirectory instruments) {
             refuse(fields, ExpireTime.FIELD, "only an order with TimeInForce (59) = 6 can have one");
             return 0;
         }
+        return expireTime(fields);
+    }
+
+    static long expireTime(final FieldMap fields) throws FieldNotFound {
         final var time = fields.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC);
         return TimeUnit.SECONDS.toNanos(time.getEpochSecond()) + time.getNano();
     }
@@ -195,7 +232,7 @@ record OrderReader(InstrumentDirectory instruments) {
         };
     }
 
-    private static int bips(final FieldMap fields) throws IncorrectTagValue {
+    static int bips(final FieldMap fields) throws IncorrectTagValue {
         final String text = fields.getOptionalString(Tags.TRAILING_BIPS).orElse("");
         if (text.isEmpty()) {
             return 0;
@@ -207,11 +244,20 @@ record OrderReader(InstrumentDirectory instruments) {
     }
 
     private static long requiredTrigger(final FieldMap fields) throws FieldNotFound, IncorrectTagValue {
-        return required(fields, fields.isSetField(StopPx.FIELD) ? StopPx.FIELD : Tags.TRIGGER_PRICE);
+        final long price = trigger(fields);
+        if (price == 0) {
+            throw new FieldNotFound(Tags.TRIGGER_PRICE);
+        }
+        return price;
     }
 
     private static long trigger(final FieldMap fields) throws IncorrectTagValue {
-        return amount(fields, fields.isSetField(StopPx.FIELD) ? StopPx.FIELD : Tags.TRIGGER_PRICE);
+        final long stopPrice = amount(fields, StopPx.FIELD);
+        final long triggerPrice = amount(fields, Tags.TRIGGER_PRICE);
+        if (stopPrice != 0 && stopPrice != triggerPrice) {
+            refuse(fields, Tags.TRIGGER_PRICE, "must equal StopPx (99), or be left out");
+        }
+        return stopPrice != 0 ? stopPrice : triggerPrice;
     }
 
     private static long required(final FieldMap fields, final int field) throws FieldNotFound, IncorrectTagValue {
@@ -222,7 +268,7 @@ record OrderReader(InstrumentDirectory instruments) {
     }
 
     /** Reads an amount; 0 if there is none. */
-    private static long amount(final FieldMap fields, final int field) throws IncorrectTagValue {
+    static long amount(final FieldMap fields, final int field) throws IncorrectTagValue {
         final String text = fields.getOptionalString(field).orElse(null);
         if (text == null) {
             return 0;

@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderRef;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.protocol.fix.message.BusinessRejects;
+import io.unidatum.exchange.sbe.common.Side;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import quickfix.FieldNotFound;
@@ -63,7 +64,7 @@ record OrderStatusRequests(Core core) {
         return BusinessRejects.of(number, request, BusinessRejectReason.APPLICATION_NOT_AVAILABLE, error.message());
     }
 
-    /** Reports all open orders, optionally for one symbol. */
+    /** Reports all open orders, optionally for one symbol or side. */
     void manyStatus(final OrderSession session, final int number, final Message message)
             throws FieldNotFound, IncorrectTagValue {
         final String request = message.getString(MassStatusReqID.FIELD);
@@ -73,12 +74,16 @@ record OrderStatusRequests(Core core) {
             throw new IncorrectTagValue(MassStatusReqType.FIELD, type, "must be 1, for a symbol, or 7, for all");
         }
         final String symbol = isAll ? null : message.getString(Symbol.FIELD);
+        final Side side = message.isSetField(quickfix.field.Side.FIELD) ? OrderReader.side(message) : null;
         final CompletableFuture<?> earlier = session.earlierOutcomes();
-        session.submit(number, () -> earlier.thenCompose(done -> openOrders(session, symbol)), (orders, error) -> {
+        session.submit(number, () -> earlier.thenCompose(done -> openOrders(session, symbol)), (open, error) -> {
             if (error != null) {
                 session.respond(number, Responses.orderRejected(message, error));
                 return;
             }
+            final List<OrderRecord> orders = open.stream()
+                    .filter(order -> side == null || order.side() == side)
+                    .toList();
             for (int i = 0; i < orders.size(); i++) {
                 session.respond(number, counted(session.statusOf(orders.get(i)), request, orders.size(), i + 1));
             }

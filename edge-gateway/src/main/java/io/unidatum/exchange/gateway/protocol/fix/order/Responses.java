@@ -7,8 +7,10 @@ import io.unidatum.exchange.gateway.core.orders.Receipt;
 import io.unidatum.exchange.gateway.protocol.fix.message.FixValues;
 import io.unidatum.exchange.gateway.protocol.fix.message.Reasons;
 import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
+import java.util.StringJoiner;
 import quickfix.FieldMap;
 import quickfix.Message;
+import quickfix.field.Account;
 import quickfix.field.ClOrdID;
 import quickfix.field.CumQty;
 import quickfix.field.CxlRejResponseTo;
@@ -74,12 +76,28 @@ final class Responses {
         } else {
             report = FixValues.message(MsgType.ORDER_MASS_CANCEL_REPORT);
             copy(request, report, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, MassCancelRequestType.FIELD);
-            report.setString(
-                    MassCancelResponse.FIELD,
-                    request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
+            final String type =
+                    request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow();
+            report.setString(MassCancelResponse.FIELD, type);
+            explainScope(request, type, report);
         }
         report.setString(TotalAffectedOrders.FIELD, Long.toString(AccountCommands.cancelledBy(receipt)));
         return report;
+    }
+
+    /** Tells a client whose mass cancel has a field that looks like a filter, but is none. */
+    private static void explainScope(final Message request, final String type, final Message report) {
+        final StringJoiner text = new StringJoiner("; ");
+        if (type.charAt(0) == MassCancelRequestType.CANCEL_ALL_ORDERS && request.isSetField(Symbol.FIELD)) {
+            report.removeField(Symbol.FIELD);
+            text.add("Symbol (55): MassCancelRequestType 7 has cancelled the orders of all symbols");
+        }
+        if (request.getOptionalString(Account.FIELD).filter(FixOrders::isLabel).isPresent()) {
+            text.add("Account (1): orders were cancelled whatever their label");
+        }
+        if (text.length() > 0) {
+            report.setString(Text.FIELD, text.toString());
+        }
     }
 
     static Message massCancelRejected(final Message request, final ApiError error) {

@@ -11,6 +11,9 @@ import quickfix.Message;
 import quickfix.SessionID;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgType;
+import quickfix.field.RefMsgType;
+import quickfix.field.RefTagID;
+import quickfix.field.SessionRejectReason;
 import quickfix.field.Text;
 
 /** Forwards the QuickFIX/J callbacks of one session to the port's service. */
@@ -66,18 +69,33 @@ final class Callbacks implements Application {
         // this custom tag, so that a client without the dictionary fails at logon.
         if (type.equals(MsgType.LOGON) && (!isPersistent || dictionary.isOwn())) {
             message.setString(Tags.GATEWAY_UUID, gateway);
-        } else if (type.equals(MsgType.REJECT) && session.logon().isSetField(Tags.MESSAGE_HANDLING)) {
-            message.setInt(Tags.ERROR_CODE, INVALID_MESSAGE_CODE);
+        } else if (type.equals(MsgType.REJECT)) {
+            complete(message);
         } else if (type.equals(MsgType.LOGOUT)) {
             receipts.onLogoutSent();
         }
     }
 
+    /** Adds what QuickFIX/J cannot know to one of its Rejects. */
+    private void complete(final Message reject) {
+        if (session.logon().isSetField(Tags.MESSAGE_HANDLING)) {
+            reject.setInt(Tags.ERROR_CODE, INVALID_MESSAGE_CODE);
+        }
+        final String type = reject.getOptionalString(RefMsgType.FIELD).orElse("");
+        final int tag =
+                Integer.parseInt(reject.getOptionalString(RefTagID.FIELD).orElse("0"));
+        final int reason = Integer.parseInt(
+                reject.getOptionalString(SessionRejectReason.FIELD).orElse("-1"));
+        session.filter().explain(type, tag, reason).ifPresent(text -> reject.setString(Text.FIELD, text));
+    }
+
     @Override
-    public void fromAdmin(final Message message, final SessionID id) {
+    public void fromAdmin(final Message message, final SessionID id) throws FieldNotFound, IncorrectTagValue {
         final String type = FixValues.typeOf(message);
         if (isPersistent && type.equals(MsgType.REJECT)) {
             dictionary.onReject(message);
+        } else if (type.equals(MsgType.RESEND_REQUEST)) {
+            Resend.checkRange(message, session.store().getNextSenderMsgSeqNum() - 1);
         } else if (type.equals(MsgType.LOGOUT)) {
             final Matcher tooLow =
                     TOO_LOW.matcher(message.getOptionalString(Text.FIELD).orElse(""));

@@ -18,6 +18,7 @@ import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
+import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.OrigSendingTime;
 import quickfix.field.Password;
 import quickfix.field.PossDupFlag;
@@ -132,6 +133,14 @@ record FixLogonCheck(KeyCheck keys, TestAccounts testAccounts) {
         }
         if (!isReset && !purpose.isPersistent()) {
             throw new Refused("this port keeps no sequence numbers: log on with ResetSeqNumFlag (141) = Y");
+        }
+        final String expected =
+                logon.getOptionalString(NextExpectedMsgSeqNum.FIELD).orElse("1");
+        if (!expected.matches("0*[1-9][0-9]{0,8}")) {
+            throw new Refused("NextExpectedMsgSeqNum (789) must be a number above 0");
+        }
+        if (isReset && Integer.parseInt(expected) != 1) {
+            throw new Refused("with ResetSeqNumFlag (141), NextExpectedMsgSeqNum (789) must be 1");
         }
     }
 

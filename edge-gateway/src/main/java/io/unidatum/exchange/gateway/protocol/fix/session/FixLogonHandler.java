@@ -134,17 +134,27 @@ final class FixLogonHandler {
         // A client may reconnect before the loss of its old connection is noticed, so store the old connection's
         // sequence numbers first.
         port.sessionsOf(logon.key()).forEach(other -> other.store().storeNumbers());
+        final int skipped = unsequencedLogouts.getOrDefault(logon.key(), 0);
         port.sessions()
-                .open(logon, port.keys().firmOf(logon.key().account()), connection::isLoggingOn)
+                .open(logon, port.keys().firmOf(logon.key().account()), skipped, connection::isLoggingOn)
                 .whenComplete((opened, failure) -> port.execute(() -> {
                     if (failure instanceof FixLogonCheck.Refused) {
-                        connection.end(failure.getMessage());
+                        refuse(connection, logon, failure.getMessage());
                     } else if (failure != null) {
                         connection.end("your session cannot be read right now: log on again in a moment");
                     } else if (connection.isLoggingOn()) {
                         begin(connection, logon, opened);
                     }
                 }));
+    }
+
+    private void refuse(final FixConnection connection, final Logon logon, final String reason) {
+        connection.end(reason);
+        if (logon.nextExpected() > 0) {
+            // The client may be ahead because it has counted another gateway's Logout. It counts this one too, so
+            // skip a further number, or it would be refused for ever.
+            onUnsequencedLogout(logon.key());
+        }
     }
 
     private void begin(final FixConnection connection, final Logon logon, final Sessions.Opened opened) {

@@ -20,6 +20,7 @@ import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgType;
+import quickfix.field.NextExpectedMsgSeqNum;
 
 /**
  * A stored session while one connection owns it. It drives QuickFIX/J's session, which is called the engine here. To
@@ -45,10 +46,12 @@ final class FixSession implements FixClient {
     private final SessionInput input;
     private final DictionaryDetector dictionary;
     private final FixClusterWatch cluster;
+    private final FieldFilter filter;
     private final Callbacks callbacks;
     private final Session engine;
     private Phase phase = Phase.STARTING;
     private volatile boolean hasRoom = true;
+    private volatile boolean isResendingForLogon;
 
     private enum Phase {
         /** The engine has yet to answer the Logon. */
@@ -72,10 +75,11 @@ final class FixSession implements FixClient {
         this.storeWatch = new StoreWatch(port, this);
         this.store = new SessionStore(storeWatch, stored, port.sessions()::write);
         this.receipts = new Receipts(store, connection.outbox());
-        this.gate = port.sessions().gateFor(store);
+        this.gate = port.sessions().gateFor(store, port::pausedNs);
         this.input = new SessionInput(port, this, connection.inbox(), gate);
         this.dictionary = new DictionaryDetector(this, port.sessions());
         this.cluster = new FixClusterWatch(port.contact(), logon.heartbeatS(), startNs);
+        this.filter = factory.filter();
         this.callbacks = new Callbacks(this, port.service(), dictionary, receipts, factory.gateway());
         this.engine = factory.make(logon, store, callbacks, new Transport(port, connection, store));
     }
@@ -104,6 +108,10 @@ final class FixSession implements FixClient {
         return connection.outbox();
     }
 
+    FieldFilter filter() {
+        return filter;
+    }
+
     ClientClock clock() {
         return clock;
     }
@@ -119,7 +127,12 @@ final class FixSession implements FixClient {
             receipts.onCreated();
         }
         final Optional<Message> discarded = logon.isReset() ? receipts.noticeOfReset() : Optional.empty();
-        process(logon.message());
+        final int responseNumber = logon.isReset() ? 1 : store.getNextSenderMsgSeqNum();
+        isResendingForLogon = logon.nextExpected() > 0 && logon.nextExpected() < responseNumber;
+        // The engine would resend at once, but the messages have yet to be read from PostgreSQL.
+        final Message request = (Message) logon.message().clone();
+        request.removeField(NextExpectedMsgSeqNum.FIELD);
+        process(request);
         if (!isOpen()) {
             end(null);
             return;
@@ -131,7 +144,17 @@ final class FixSession implements FixClient {
         if (opened.state().position() < opened.archivedPosition()) {
             send(Notices.archived(opened.archivedPosition()), opened.archivedPosition());
         }
-        input.drain();
+        if (isResendingForLogon) {
+            // FIX has the resend end with a gap fill over the Logon.
+            input.resend(logon.nextExpected(), responseNumber, () -> isResendingForLogon = false);
+        } else {
+            input.drain();
+        }
+    }
+
+    /** Whether the client reads fast enough for a resend to go on. */
+    boolean hasRoomToResend() {
+        return hasRoom;
     }
 
     /** Called by the engine for the first Logon, and for each one that resets the numbers of the running session. */
@@ -316,7 +339,7 @@ final class FixSession implements FixClient {
 
     @Override
     public boolean hasRoom() {
-        return hasRoom;
+        return hasRoom && !isResendingForLogon;
     }
 
     @Override

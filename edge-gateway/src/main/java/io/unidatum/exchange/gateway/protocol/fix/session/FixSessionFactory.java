@@ -24,14 +24,18 @@ import quickfix.SessionFactory;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.field.BeginString;
+import quickfix.field.MsgType;
 
 /** Creates QuickFIX/J sessions on demand, without per-client configuration. Thread safe. */
 final class FixSessionFactory {
+    private static final String INVALID_LOGON = "Invalid Logon message: ";
+
     private final MessageFactory messages = new PlainMessages();
     private final AtomicLong made = new AtomicLong();
     private final String gateway = UUID.randomUUID().toString();
     private final FixPurpose purpose;
     private final DataDictionary dictionary;
+    private final FieldFilter filter;
 
     /**
      * Creates generic messages. The typed message classes are not needed, and loading them all would add seconds to
@@ -58,6 +62,13 @@ final class FixSessionFactory {
         } catch (final ConfigError ex) {
             throw new IllegalStateException("the dictionary " + purpose.dictionary() + " cannot be read", ex);
         }
+        filter = new FieldFilter(dictionary);
+        // Load the table here, where blocking is allowed, rather than on the event loop.
+        DescriptiveFields.of(MsgType.LOGON);
+    }
+
+    FieldFilter filter() {
+        return filter;
     }
 
     /** Returns this gateway's random id, which changes on restart. */
@@ -67,7 +78,7 @@ final class FixSessionFactory {
 
     /** Parses a message received before a session exists. */
     Message parse(final String text) throws InvalidMessage {
-        return MessageUtils.parse(messages, dictionary, text);
+        return MessageUtils.parse(messages, dictionary, filter.apply(text));
     }
 
     /** Returns why a Logon does not agree with the dictionary, or null if it does. */
@@ -75,8 +86,12 @@ final class FixSessionFactory {
         try {
             dictionary.validate(logon);
             return null;
-        } catch (final FieldNotFound | FieldException | IncorrectTagValue | IncorrectDataFormat ex) {
-            return "Invalid Logon message: " + ex.getMessage();
+        } catch (final FieldException ex) {
+            return INVALID_LOGON
+                    + filter.explain(MsgType.LOGON, ex.getField(), ex.getSessionRejectReason())
+                            .orElse(ex.getMessage());
+        } catch (final FieldNotFound | IncorrectTagValue | IncorrectDataFormat ex) {
+            return INVALID_LOGON + ex.getMessage();
         }
     }
 
@@ -93,6 +108,7 @@ final class FixSessionFactory {
                 Session.SETTING_MAX_LATENCY, Long.toString(TimeUnit.MILLISECONDS.toSeconds(ClientClock.MAX_LAG_MS)));
         settings.setString(Session.SETTING_REJECT_MESSAGE_ON_UNHANDLED_EXCEPTION, "Y");
         settings.setString(Session.SETTING_PERSIST_MESSAGES, purpose.isPersistent() ? "Y" : "N");
+        settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, logon.nextExpected() > 0);
         // QuickFIX/J registers sessions by id across the process. A unique qualifier lets a client reconnect before its
         // old session has closed.
         final SessionID id = new SessionID(

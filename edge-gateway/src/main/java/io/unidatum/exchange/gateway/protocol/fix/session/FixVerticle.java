@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.core.auth.TrustedProxies;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
+import io.unidatum.exchange.runtime.duty.PauseDetector;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.net.NetServer;
@@ -39,6 +40,7 @@ public final class FixVerticle extends VerticleBase {
     private final SocketQuota sessionQuota;
     private final Set<FixConnection> connections = new HashSet<>();
     private FixLogonHandler logons;
+    private PauseDetector pauses;
     private NetServer server;
     private volatile int port;
 
@@ -80,6 +82,7 @@ public final class FixVerticle extends VerticleBase {
 
     private Future<?> open(final FixSessionFactory factory) {
         logons = new FixLogonHandler(this, purpose, new FixLogonCheck(parts.keys(), parts.testAccounts()), factory);
+        pauses = parts.channels().watch(context);
         final int wanted = settings.port == 0 ? 0 : settings.port + purpose.ordinal();
         server = Sockets.server(vertx, host, wanted, settings.tls, Duration.ofNanos(LOGON_NS));
         server.connectHandler(this::onConnected);
@@ -95,6 +98,11 @@ public final class FixVerticle extends VerticleBase {
         return vertx.timer(
                         connections.isEmpty() ? TimeUnit.MILLISECONDS.toNanos(1) : LINGER_NS / 2, TimeUnit.NANOSECONDS)
                 .compose(waited -> server == null ? Future.succeededFuture() : server.close());
+    }
+
+    /** The total time for which the port's event loop has not run. */
+    long pausedNs() {
+        return pauses.now().pausedNs();
     }
 
     KeyCheck keys() {

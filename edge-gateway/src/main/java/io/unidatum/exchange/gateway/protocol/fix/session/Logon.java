@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.function.BiFunction;
 import quickfix.Message;
 import quickfix.field.HeartBtInt;
+import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.SendingTime;
 
 /**
@@ -44,6 +45,12 @@ record Logon(
 
     boolean isReset() {
         return FixLogonCheck.isReset(message);
+    }
+
+    /** Returns NextExpectedMsgSeqNum, or 0 if there is none. */
+    int nextExpected() {
+        return Integer.parseInt(
+                message.getOptionalString(NextExpectedMsgSeqNum.FIELD).orElse("0"));
     }
 
     int heartbeatS() {

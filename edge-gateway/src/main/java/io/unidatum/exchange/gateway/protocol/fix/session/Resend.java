@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import quickfix.FieldNotFound;
+import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
@@ -23,9 +24,9 @@ import quickfix.field.SendingTime;
 import quickfix.field.TargetCompID;
 
 /**
- * Serves a ResendRequest. Messages are read from PostgreSQL in chunks, so that a large range does not delay other
- * sessions. QuickFIX/J handles the last chunk and advances the inbound sequence number past the request. Confined to
- * the connection's event loop.
+ * Serves a ResendRequest, or a Logon's NextExpectedMsgSeqNum. Messages are read from PostgreSQL in chunks, so that a
+ * large range does not delay other sessions. QuickFIX/J handles a request's last chunk and advances the inbound
+ * sequence number past the request. Confined to the connection's event loop.
  */
 final class Resend {
     private static final int CHUNK = 200;
@@ -33,7 +34,9 @@ final class Resend {
 
     private final FixVerticle port;
     private final FixSession session;
+    /** Null for a Logon. */
     private final Message request;
+
     private final Runnable onDone;
     private final int first;
     private int next;
@@ -59,6 +62,35 @@ final class Resend {
         }
     }
 
+    /** Resends a range that no ResendRequest has asked for. */
+    Resend(final FixVerticle port, final FixSession session, final int first, final int last, final Runnable onDone) {
+        this.port = port;
+        this.session = session;
+        this.request = null;
+        this.onDone = onDone;
+        this.first = first;
+        this.next = first;
+        this.last = last;
+    }
+
+    /**
+     * Rejects a ResendRequest whose range has no message, because QuickFIX/J would answer it with a gap fill that goes
+     * backwards. Makes any other range begin at 1 or later.
+     */
+    static void checkRange(final Message request, final int sent) throws FieldNotFound, IncorrectTagValue {
+        final int begin = Math.max(1, request.getInt(BeginSeqNo.FIELD));
+        final int end = request.getInt(EndSeqNo.FIELD);
+        if (begin > sent) {
+            throw new IncorrectTagValue(
+                    BeginSeqNo.FIELD, Integer.toString(begin), "BeginSeqNo (7): the last message was " + sent);
+        }
+        if (end != 0 && end < begin) {
+            throw new IncorrectTagValue(
+                    EndSeqNo.FIELD, Integer.toString(end), "EndSeqNo (16): must be 0, or at least BeginSeqNo (7)");
+        }
+        request.setInt(BeginSeqNo.FIELD, begin);
+    }
+
     void start() {
         if (last < next) {
             session.process(request);
@@ -69,7 +101,7 @@ final class Resend {
     }
 
     private void next() {
-        if (!session.hasRoom()) {
+        if (!session.hasRoomToResend()) {
             port.schedule(NO_ROOM_MS, () -> session.execute(this::next));
             return;
         }
@@ -92,10 +124,14 @@ final class Resend {
     }
 
     private void finish(final List<String> messages, final int lastExpired) {
-        request.setInt(BeginSeqNo.FIELD, next);
-        request.setInt(EndSeqNo.FIELD, last);
-        session.store().load(messages);
-        session.process(request);
+        if (request == null) {
+            send(messages, last);
+        } else {
+            request.setInt(BeginSeqNo.FIELD, next);
+            request.setInt(EndSeqNo.FIELD, last);
+            session.store().load(messages);
+            session.process(request);
+        }
         if (lastExpired >= first) {
             // The gap fill alone would claim that nothing of importance was skipped.
             session.send(Notices.expired(lastExpired), 0);

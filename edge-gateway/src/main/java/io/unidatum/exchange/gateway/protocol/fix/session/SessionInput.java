@@ -60,6 +60,16 @@ final class SessionInput {
         drain(session.key().purpose() == FixPurpose.ORDERS);
     }
 
+    /** Resends a range of messages before any input is handled. */
+    void resend(final int first, final int last, final Runnable onDone) {
+        flow = Flow.RESENDING;
+        new Resend(port, session, first, last, () -> {
+                    onDone.run();
+                    onResent();
+                })
+                .start();
+    }
+
     /** Continues with the waiting messages if the wait at the gate is over. */
     void pollGate() {
         if (!gate.poll(inbox.mayHaveCancel())) {
@@ -181,7 +191,7 @@ final class SessionInput {
     /** Returns null for a garbled message. The resulting sequence gap triggers a resend. */
     private Message parse(final Inbox.Frame frame) {
         try {
-            return MessageUtils.parse(session.engine(), frame.text());
+            return MessageUtils.parse(session.engine(), session.filter().apply(frame.text()));
         } catch (final InvalidMessage | RuntimeException ex) {
             LOGGER.debug("event=fix_garbled session={} reason={}", session.key(), ex.toString());
             return null;

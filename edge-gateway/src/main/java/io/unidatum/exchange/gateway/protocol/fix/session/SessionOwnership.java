@@ -40,7 +40,7 @@ final class SessionOwnership {
     private static final String STATE = "session_id, term, epoch, next_out, next_in, open_requests, journal_position";
 
     private static final String FIND = """
-            SELECT session_id, %s, %s FROM fix.session WHERE service = ? AND account_id = ? AND comp_id = ?
+            SELECT session_id, %s, %s, next_out FROM fix.session WHERE service = ? AND account_id = ? AND comp_id = ?
             """.formatted(IS_LATEST, EXPECTED_NUMBER);
 
     private static final String TAKE_OVER = """
@@ -88,9 +88,10 @@ final class SessionOwnership {
      * A Logon's claim to its session.
      *
      * @param minTerm the lowest term that it may get.
+     * @param skipped how many outbound numbers the session will skip, because the client may have counted Logouts.
      * @param isWanted whether the client is still waiting; asked just before anything is changed.
      */
-    record Claim(Logon logon, long firm, long minTerm, BooleanSupplier isWanted) {}
+    record Claim(Logon logon, long firm, long minTerm, int skipped, BooleanSupplier isWanted) {}
 
     record Owned(SessionState state, Origin origin) {}
 
@@ -99,7 +100,7 @@ final class SessionOwnership {
         long get() throws SQLException;
     }
 
-    private record Stored(long sessionId, boolean isLatest, int expectedNumber) {}
+    private record Stored(long sessionId, boolean isLatest, int expectedNumber, int nextOut) {}
 
     SessionOwnership(final DataSource pool, final int maxSessionsPerFirm) {
         this.pool = pool;
@@ -124,7 +125,7 @@ final class SessionOwnership {
             return Sql.find(
                     connection,
                     FIND,
-                    row -> new Stored(row.getLong(1), row.getBoolean(2), row.getInt(3)),
+                    row -> new Stored(row.getLong(1), row.getBoolean(2), row.getInt(3), row.getInt(4)),
                     logon.sentAt(),
                     logon.sentAt(),
                     logon.sentAt(),
@@ -144,6 +145,7 @@ final class SessionOwnership {
                     + " but received " + logon.number()
                     + ": if you no longer have this session's numbers, log on with ResetSeqNumFlag (141) = Y");
         }
+        requireSent(claim, stored.nextOut());
         final Instant sentAt = logon.sentAt();
         try (Connection connection = pool.getConnection()) {
             requireWanted(claim);
@@ -170,6 +172,7 @@ final class SessionOwnership {
     }
 
     private Owned create(final Claim claim, final long position) throws SQLException, FixLogonCheck.Refused {
+        requireSent(claim, 1);
         final SessionState.Key key = claim.logon().key();
         final String service = key.purpose().text();
         try (Connection connection = pool.getConnection()) {
@@ -191,6 +194,15 @@ final class SessionOwnership {
                     claim.firm(),
                     claim.logon().sentAt());
             return state == null ? null : new Owned(state, isFull ? Origin.CREATED_AT_LIMIT : Origin.CREATED);
+        }
+    }
+
+    /** Refuses a client that claims to have received messages which were never sent. */
+    private static void requireSent(final Claim claim, final int nextOut) throws FixLogonCheck.Refused {
+        final int next = nextOut + claim.skipped();
+        if (claim.logon().nextExpected() > next) {
+            throw new FixLogonCheck.Refused("NextExpectedMsgSeqNum (789) too high, the next message is " + next
+                    + ": if your numbers are not this session's, log on with ResetSeqNumFlag (141) = Y");
         }
     }
 

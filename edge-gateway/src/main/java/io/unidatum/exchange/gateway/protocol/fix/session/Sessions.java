@@ -67,10 +67,12 @@ public final class Sessions implements AutoCloseable {
     /**
      * Creates a session or takes it over from any gateway. Non-persistent services always get a new one.
      *
+     * @param skipped see {@link SessionOwnership.Claim}.
      * @param isWanted whether the client is still waiting; called from another thread.
      * @return fails with {@link FixLogonCheck.Refused} if the Logon does not fit the stored session.
      */
-    CompletableFuture<Opened> open(final Logon logon, final long firm, final BooleanSupplier isWanted) {
+    CompletableFuture<Opened> open(
+            final Logon logon, final long firm, final int skipped, final BooleanSupplier isWanted) {
         if (!logon.key().purpose().isPersistent()) {
             return CompletableFuture.completedFuture(new Opened(SessionState.NEW, Origin.CREATED, 0));
         }
@@ -84,7 +86,7 @@ public final class Sessions implements AutoCloseable {
             // Read this first, so that its failure cannot follow a takeover.
             final long archivedPosition = database.archivedPosition();
             final SessionOwnership.Owned owned = ownership.acquire(
-                    new SessionOwnership.Claim(logon, firm, minTerm, isWanted), this::presentPosition);
+                    new SessionOwnership.Claim(logon, firm, minTerm, skipped, isWanted), this::presentPosition);
             return new Opened(owned.state(), owned.origin(), owned.origin() == Origin.RESUMED ? archivedPosition : 0);
         });
     }
@@ -105,8 +107,9 @@ public final class Sessions implements AutoCloseable {
         return clock;
     }
 
-    OrderGate gateFor(final SessionStore store) {
-        return new OrderGate(store, writer::hasJustCommitted, clock);
+    /** The gate's clock skips the gateway's own pauses, which are no evidence against PostgreSQL. */
+    OrderGate gateFor(final SessionStore store, final LongSupplier pausedNs) {
+        return new OrderGate(store, writer::hasJustCommitted, () -> clock.nanoTime() - pausedNs.getAsLong());
     }
 
     void write(final SessionWrite write) {

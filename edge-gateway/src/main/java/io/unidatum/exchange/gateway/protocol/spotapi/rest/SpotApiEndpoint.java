@@ -66,6 +66,9 @@ public final class SpotApiEndpoint implements MountedApi {
         }
         final String form = new String(body, StandardCharsets.UTF_8);
         final Parameters parameters = Parameters.of(http.query(), form);
+        if (operation.reducesRisk()) {
+            parameters.skipEmpty();
+        }
         final Signatures.Signed signed = operation.access() == Access.PUBLIC
                 ? unsigned(parameters)
                 : signatures.check(
@@ -108,11 +111,8 @@ public final class SpotApiEndpoint implements MountedApi {
         return new Reply(refusal.status(), refusal.toJson(), false, refusal.retryAfterSeconds());
     }
 
-    /** Discards the signing parameters, which some clients also send with public requests. */
     private static Signatures.Signed unsigned(final Parameters parameters) {
-        parameters.text("signature");
-        parameters.text("timestamp");
-        parameters.text("recvWindow");
+        parameters.skipSigning();
         return null;
     }
 

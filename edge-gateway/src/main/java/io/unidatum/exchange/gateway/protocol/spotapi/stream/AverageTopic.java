@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Streams the rolling average price whenever it changes. */
+/** Streams the rolling average price whenever it changes, from the market's first trade on. */
 final class AverageTopic extends PollingTopic<Long> {
     private final InstrumentInfo instrument;
     private final LiveMarket market;
@@ -38,7 +38,7 @@ final class AverageTopic extends PollingTopic<Long> {
 
     @Override
     void onResult(final Long price) {
-        if (!price.equals(lastPublished)) {
+        if (price != 0 && !price.equals(lastPublished)) {
             lastPublished = price;
             final List<FeedMessage.Trade> last = market.latestTrades(1);
             final ObjectNode json = event("avgPrice", instrument)

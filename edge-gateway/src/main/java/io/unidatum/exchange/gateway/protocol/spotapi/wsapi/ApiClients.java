@@ -117,6 +117,9 @@ public final class ApiClients {
             }
             final ObjectNode parameters = json.get("params") instanceof ObjectNode given ? given : Json.object();
             request = new RequestInfo(json.get("id"), parameters.path(LIMITS).asBoolean(client.returnsLimits()), 0);
+            if (parameters.isEmpty() && !json.path("params").isEmpty()) {
+                throw ApiError.badRequest("INVALID_PARAMETER", "params must be an object");
+            }
             onRequest(client, request, method, parameters, notBeforeMs);
         } catch (final ApiException ex) {
             client.refuse(request, Refusal.of(ex.error()));
@@ -133,6 +136,7 @@ public final class ApiClients {
             final ObjectNode given,
             final long notBeforeMs) {
         final Parameters parameters = Parameters.of(given);
+        parameters.text(LIMITS);
         switch (method) {
             case "session.logon" -> logOn(client, request, signed(client, parameters, given, true, notBeforeMs));
             case "session.status" -> client.respond(request, client.status());
@@ -150,8 +154,9 @@ public final class ApiClients {
                         request,
                         signed(client, parameters, given, false, notBeforeMs).caller());
             case "userDataStream.subscribe" ->
-                client.sessionSubscriptions().add(subscribe(client, request, checked(client, client.session())));
-            case "userDataStream.unsubscribe" -> unsubscribe(client, request, parameters.text("subscriptionId"));
+                client.sessionSubscriptions()
+                        .add(subscribe(client, request, checked(client, client.session(), parameters)));
+            case "userDataStream.unsubscribe" -> unsubscribe(client, request, parameters);
             default -> execute(client, request, method, parameters, given, notBeforeMs);
         }
     }
@@ -177,7 +182,9 @@ public final class ApiClients {
         if (operation == null) {
             throw new ApiException(400, "NOT_FOUND", "This operation is not supported: see /docs/clients");
         }
-        parameters.text(LIMITS);
+        if (operation.reducesRisk()) {
+            parameters.skipEmpty();
+        }
         final Signatures.Signed signed = operation.access() == Access.PUBLIC
                 ? null
                 : callerOf(client, operation, parameters, given, notBeforeMs);
@@ -242,11 +249,11 @@ public final class ApiClients {
         if (given.has("signature") || session == null) {
             return signed(client, parameters, given, operations.mayBeLate(operation), notBeforeMs);
         }
-        parameters.text("apiKey");
         final byte[] own = new byte[32];
         random.nextBytes(own);
         return new Signatures.Signed(
-                checked(client, session).with(own), Signatures.timeInSession(parameters, operation, notBeforeMs));
+                checked(client, session, parameters).with(own),
+                Signatures.timeInSession(parameters, operation, notBeforeMs));
     }
 
     private Signatures.Signed signed(
@@ -264,10 +271,15 @@ public final class ApiClients {
                 notBeforeMs);
     }
 
-    private Caller checked(final ApiClient client, final Caller session) {
+    /** Returns the session's caller, consuming apiKey. */
+    private Caller checked(final ApiClient client, final Caller session, final Parameters parameters) {
         if (session == null || !session.isSigned() || !core.authenticator().isUnchanged(session)) {
             client.session(null);
             throw new ApiException(401, "INVALID_API_KEY", "log on first: this needs a valid API key");
+        }
+        final String apiKey = parameters.text("apiKey");
+        if (apiKey != null && !apiKey.equals(Long.toUnsignedString(session.apiKeyId()))) {
+            throw ApiError.badRequest("MISSING_FIELD", "signature is missing: apiKey is not the session's key");
         }
         return session;
     }
@@ -291,9 +303,14 @@ public final class ApiClients {
         return subscription;
     }
 
-    private void unsubscribe(final ApiClient client, final RequestInfo request, final String number) {
+    private void unsubscribe(final ApiClient client, final RequestInfo request, final Parameters parameters) {
+        final long number = parameters.number("subscriptionId", -1, 0);
+        parameters.text("apiKey");
+        parameters.skipSigning();
+        // A misspelt id would otherwise end every subscription.
+        parameters.rejectUnknown();
         for (final Integer subscription : List.copyOf(client.subscriptions().keySet())) {
-            if (number == null || number.equals(subscription.toString())) {
+            if (number < 0 || number == subscription) {
                 end(client, subscription);
             }
         }

@@ -71,7 +71,7 @@ final class ExecutionReport {
                 .put("f", SpotEnums.timeInForce(order.type(), order.timeInForce()))
                 .put("q", Decimals.text(order.quantity()))
                 .put("p", Decimals.text(OrderTypes.hasLimitPrice(order.type()) ? order.price() : 0))
-                .put("P", Decimals.text(terms.stopPrice()))
+                .put("P", Decimals.text(SpotEnums.stopPrice(terms)))
                 .put("F", Decimals.text(terms.displayQuantity()))
                 .put("g", OrderJson.listId(order))
                 .put("C", status.equals("CANCELED") ? order.clientOrderId() : "")

@@ -111,7 +111,7 @@ class SessionDatabaseTest {
         message.getHeader()
                 .setUtcTimeStamp(SendingTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), UtcTimestampPrecision.MICROS);
         final Logon logon = new Logon(message, new SessionState.Key(FixPurpose.ORDERS, account, compId), null, 0, null);
-        return sessions.acquire(new SessionOwnership.Claim(logon, 7, 1, () -> true), () -> 1)
+        return sessions.acquire(new SessionOwnership.Claim(logon, 7, 1, 0, () -> true), () -> 1)
                 .origin();
     }
 }

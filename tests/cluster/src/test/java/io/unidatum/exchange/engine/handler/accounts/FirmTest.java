@@ -18,6 +18,7 @@ import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.RecordedJournal;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -80,6 +81,54 @@ class FirmTest {
         accept(transfer(desk, MAKER, DEC, "6"));
         assertThat(market.available(desk, DEC)).isZero();
         assertThat(market.available(MAKER, DEC)).isEqualTo(d("999996"));
+    }
+
+    @Test
+    void shouldKeepATransferToItsAssetsDecimalsUnlessItIsOfAllThatIsAvailable() {
+        accept(transfer(MAKER, desk, DEC, "0.123"));
+        accept(exchange.operate(c -> c.setAsset(DEC, "", 1, 2)));
+        accept(exchange.limit(desk, SELL, "4", "100"));
+        market.take();
+
+        market.assertRejected(RejectReason.TOO_MANY_DECIMALS, transfer(desk, MAKER, DEC, "1.123"));
+        accept(transfer(desk, MAKER, DEC, "1.12"));
+        accept(transfer(desk, MAKER, DEC, "5.003"));
+        assertThat(market.available(desk, DEC)).isZero();
+    }
+
+    @Test
+    void shouldCancelTheOrdersOfABlockedAccountAndOfItsSubAccounts() {
+        market.sell("1", "100");
+        accept(exchange.limit(desk, SELL, "1", "101"));
+        accept(exchange.operate(desk, c -> c.setAccount(AccountStatus.BLOCKED, 0, 0, 0, "")));
+        assertThat(exchange.machine.openOrderCount()).isOne();
+        accept(exchange.operate(desk, c -> c.setAccount(AccountStatus.ACTIVE, 0, 0, 0, "")));
+        accept(exchange.limit(desk, SELL, "1", "101"));
+        market.take();
+
+        accept(exchange.operate(MAKER, c -> c.setAccount(AccountStatus.BLOCKED, 0, 0, 0, "")));
+
+        assertThat(market.take())
+                .filteredOn(event -> event.startsWith("cancelled"))
+                .containsExactly("cancelled 1 1 KILL_SWITCH", "cancelled 3 1 KILL_SWITCH");
+    }
+
+    @Test
+    void shouldCancelTheOrdersOfEarlierBlocksWhenSafeguardsAreSwitchedOn() {
+        final EngineFixture older = new MarketFixture().exchange;
+        accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.CUTOFFS)));
+        final long sub = older.trade(MAKER, c -> c.setSubAccount(0, "desk")).orderId();
+        accept(older.trade(MAKER, c -> c.transfer(MAKER, sub, DEC, d("2"))));
+        accept(older.limit(MAKER, SELL, "1", "100"));
+        accept(older.limit(sub, SELL, "1", "100"));
+        final long unblocked = older.limit(TAKER, BUY, "1", "90").orderId();
+        accept(older.operate(MAKER, c -> c.setAccount(AccountStatus.BLOCKED, 0, 0, 0, "")));
+        assertThat(older.machine.openOrderCount()).isEqualTo(3);
+
+        accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.SAFEGUARDS)));
+
+        assertThat(older.machine.openOrderCount()).isOne();
+        accept(older.cancel(TAKER, unblocked));
     }
 
     @Test

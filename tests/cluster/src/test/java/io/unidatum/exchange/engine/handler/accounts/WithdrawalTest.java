@@ -18,6 +18,7 @@ import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -169,6 +170,30 @@ class WithdrawalTest {
     }
 
     @Test
+    void shouldRecordACancelOfTheOwnersOpenWithdrawalAndMoveNothing() {
+        accept(request(1001, "20"));
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CUTOFFS)));
+        reject(RejectReason.UNSUPPORTED, 1001, c -> c.cancelWithdrawal(1));
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.SAFEGUARDS)));
+        accept(exchange.trade(1001, c -> c.killSwitch("stop")));
+        exchange.journal.take();
+
+        assertThat(cancel(1002, 1).reason()).isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
+        assertThat(cancel(1001, 2).reason()).isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
+        assertThat(exchange.adapt(1001, c -> c.cancelWithdrawal(1)).reason()).isEqualTo(RejectReason.NOT_AUTHORISED);
+        accept(cancel(1001, 1));
+        accept(exchange.operate(1001, c -> c.cancelWithdrawal(1)));
+
+        assertThat(EventTexts.take(exchange))
+                .hasSize(2)
+                .containsOnly("Other[text=withdrawal 1 of 1001: cancel requested]");
+        final ExchangeState state = exchange.machine.state();
+        assertThat(state.accounts.held(state.accounts.get(1001), asset())).isEqualTo(d("20.1"));
+        accept(end(1001, 1, WithdrawalState.COMPLETED, "0", 1));
+        assertThat(cancel(1001, 1).reason()).isEqualTo(RejectReason.UNKNOWN_WITHDRAWAL);
+    }
+
+    @Test
     void shouldShareTheBalanceWithOrders() {
         exchange.limit(1001, Side.SELL, "60", "10");
         assertThat(request(1001, "40").reason()).isEqualTo(RejectReason.INSUFFICIENT_BALANCE);
@@ -297,6 +322,10 @@ class WithdrawalTest {
 
     private Response request(final long account, final String amount) {
         return exchange.trade(account, c -> c.requestWithdrawal(DEC, d(amount), d("0.1"), ADDRESS));
+    }
+
+    private Response cancel(final long account, final long id) {
+        return exchange.trade(account, c -> c.cancelWithdrawal(id));
     }
 
     private Response end(

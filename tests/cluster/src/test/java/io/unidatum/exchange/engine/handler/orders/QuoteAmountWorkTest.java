@@ -10,6 +10,8 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.sbe.common.OrderType;
+import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.testing.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,12 @@ final class QuoteAmountWorkTest {
         }
         final ExchangeState state = market.exchange.machine.state();
         final int order = state.orders.create(
-                state.accounts.get(TAKER), market.instrument(), BookSide.BUY.ordinal(), OrderKind.LIMIT_IOC, 1, 1);
+                state.accounts.get(TAKER),
+                market.instrument(),
+                BookSide.BUY.ordinal(),
+                OrderKind.of(OrderType.LIMIT, TimeInForce.IOC),
+                1,
+                1);
         state.orders.rates(order, 0, 0);
         final QuoteAmount amounts = new QuoteAmount(state, new ReplacedOrders(state));
         final long ticks =

@@ -11,7 +11,6 @@ import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.fixture.EngineFixture;
-import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandGroupWriter;
 import io.unidatum.exchange.protocol.CommandIdentity;
@@ -29,13 +28,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the short cut stops at the limits that random histories hardly reach. */
-class ShortCutLimitsTest {
+/** Tests limits that are reached in the middle of a group of commands. */
+class GroupLimitsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
 
     private final EngineFixture exchange = EngineFixture.opened();
-    private final ShortCut shortCut = exchange.machine.shortCut();
     private long epoch;
     private long nextNumber = 1;
 
@@ -54,7 +52,6 @@ class ShortCutLimitsTest {
         final byte[] bid = order(ALICE, DEC_USD, BUY, "40000000000", "0.00000001");
 
         assertThat(send(List.of(bid, bid))).containsExactly(RejectReason.NONE, RejectReason.BOOK_SIDE_FULL);
-        assertThat(shortCut.count()).isEqualTo(1);
     }
 
     @Test
@@ -67,7 +64,6 @@ class ShortCutLimitsTest {
                 order(ALICE, BTC_USD, BUY, "1", "100")));
 
         assertThat(reasons).containsExactly(RejectReason.NONE, RejectReason.NONE, RejectReason.POSITION_CAPACITY);
-        assertThat(shortCut.count()).isEqualTo(2);
     }
 
     @Test
@@ -79,22 +75,6 @@ class ShortCutLimitsTest {
         assertThat(send(bids)).endsWith(RejectReason.ORDER_CAPACITY);
 
         assertThat(exchange.machine.openOrderCount()).isLessThanOrEqualTo(400);
-        assertThat(shortCut.count()).isPositive();
-    }
-
-    @Test
-    void shouldLeaveOrdersToTheGeneralPathWhileOthersAreOverdue() {
-        exchange.machine.state().purges.threshold(2);
-        exchange.machine.state().purges.sliceSize(2);
-        for (int i = 0; i < 20; i++) {
-            accept(exchange.trade(ALICE, OrderMessage.limit(SELL, "1", "100").until(exchange.now + SECOND)));
-        }
-        exchange.now += 2 * SECOND;
-
-        assertThat(send(List.of(order(BOB, DEC_USD, BUY, "1", "50")))).containsOnly(RejectReason.NONE);
-
-        assertThat(exchange.machine.state().overdue.mayExist()).isTrue();
-        assertThat(shortCut.count()).isZero();
     }
 
     private byte[] order(

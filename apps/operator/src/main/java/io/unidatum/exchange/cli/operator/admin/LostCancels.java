@@ -1,0 +1,33 @@
+package io.unidatum.exchange.cli.operator.admin;
+
+import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
+import io.unidatum.exchange.cli.operator.recovery.Repair;
+import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.sbe.common.WithdrawalState;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Repeats the lost requests to cancel a withdrawal, so that a restore does not make the withdrawal payable again. */
+record LostCancels(RestoredLedger ledger, RepairSender sender) {
+    /** Leaves out the withdrawals that had ended, which {@link LostWithdrawals} books. They may have been paid. */
+    void repeat(final List<RecordedChange> changes) throws SQLException {
+        final Set<Long> ended = changes.stream()
+                .filter(change -> change.is(RecordedChange.WITHDRAWAL))
+                .filter(withdrawal -> withdrawal.number("state") != WithdrawalState.HELD.value())
+                .map(withdrawal -> withdrawal.number("id"))
+                .collect(Collectors.toSet());
+        for (final RecordedChange change : changes) {
+            final long id = change.number("withdrawalId");
+            if (change.is(RecordedChange.CANCEL) && !ended.contains(id) && ledger.lacksCancel(change)) {
+                sender.send(
+                        "The cancel of withdrawal " + id + " of account " + change.account() + " is requested again",
+                        Repair.admin("end-withdrawal", id, "--failed"),
+                        commands -> commands.account(change.account())
+                                .cancelWithdrawal()
+                                .withdrawalId(id));
+            }
+        }
+    }
+}
