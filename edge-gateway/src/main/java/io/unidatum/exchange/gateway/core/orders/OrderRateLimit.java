@@ -8,8 +8,8 @@ import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Limits new and amended orders per second for this gateway and, optionally, for each firm. Cancels are never limited.
- * Thread safe.
+ * Limits new and amended orders per second for this gateway and for each firm. Without a limit of its own, a firm may
+ * use whatever the others leave, apart from a reserve. Cancels are never limited. Thread safe.
  */
 public final class OrderRateLimit {
 
@@ -19,6 +19,10 @@ public final class OrderRateLimit {
     private final Bucket all;
     private final int perSecond;
     private final int perAccountPerSecond;
+
+    /** The last part of the gateway's quota. While no more remains, each firm gets this many orders a second. */
+    private final int reserve;
+
     private final LongUnaryOperator firmOf;
     private final ActiveAccounts<Bucket> accounts;
 
@@ -35,9 +39,10 @@ public final class OrderRateLimit {
         this.firmOf = firmOf;
         this.perSecond = perSecond;
         this.perAccountPerSecond = perAccountPerSecond;
+        this.reserve = perSecond / 4;
         this.all = bucket(perSecond);
         // Full buckets can be evicted, because a new bucket also starts full.
-        this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= perAccountPerSecond);
+        this.accounts = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= firmRate());
     }
 
     /** Creates an independent limiter with the same rates. */
@@ -52,6 +57,11 @@ public final class OrderRateLimit {
         }
         if (perAccountPerSecond > 0 && !own(account).tryConsume(orders)) {
             return AdmissionResult.FIRM_RATE_LIMITED;
+        }
+        if (perAccountPerSecond == 0
+                && all.getAvailableTokens() < reserve
+                && !own(account).tryConsume(Math.min(orders, reserve))) {
+            return AdmissionResult.GATEWAY_RATE_LIMITED;
         }
         return all.tryConsume(orders) ? AdmissionResult.ADMITTED : AdmissionResult.GATEWAY_RATE_LIMITED;
     }
@@ -90,8 +100,11 @@ public final class OrderRateLimit {
     }
 
     private Bucket own(final long account) {
-        return accounts.update(
-                firmOf.applyAsLong(account), known -> known == null ? bucket(perAccountPerSecond) : known);
+        return accounts.update(firmOf.applyAsLong(account), known -> known == null ? bucket(firmRate()) : known);
+    }
+
+    private int firmRate() {
+        return perAccountPerSecond > 0 ? perAccountPerSecond : reserve;
     }
 
     private Bucket bucket(final int perSecond) {

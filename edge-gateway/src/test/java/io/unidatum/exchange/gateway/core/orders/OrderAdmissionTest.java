@@ -36,6 +36,22 @@ class OrderAdmissionTest {
     }
 
     @Test
+    void shouldLeaveRoomForOthersWhileOneFirmFloodsTheGateway() {
+        int flooded = 0;
+        for (int tick = 1; tick <= 100; tick++) {
+            while (rateLimit.tryAdmit(1_001, 1) == ADMITTED) {
+                flooded++;
+            }
+            if (tick > 10) {
+                assertThat(rateLimit.tryAdmit(1_002, 1)).isEqualTo(ADMITTED);
+            }
+            nowNs += TimeUnit.MILLISECONDS.toNanos(100);
+        }
+
+        assertThat(flooded).as("the rate that the other firm leaves").isGreaterThan(900);
+    }
+
+    @Test
     void shouldAdmitRiskReducingCommandsUnderOverload() {
         overload();
         isWindowFull = true;

@@ -429,9 +429,6 @@ public final class PreflightCommand extends ClusterCommand
             if (gateway.ctx.testAccounts) {
                 findings.fail("ENABLE_TEST_ACCOUNTS", "anybody can trade without a key: set it to false");
             }
-            if (gateway.ctx.maxOrdersPerSecondPerAccount == 0) {
-                findings.warn("MAX_ORDERS_PER_SECOND_PER_ACCOUNT", "not set: one client can use up this gateway");
-            }
         }
         if (parts.contains(HostProcess.ACCOUNTS) && accounts.get().isDevelopment()) {
             findings.fail("MAIL_SERVER", "with 'show', anybody gets any customer's password link: name a mail server");
