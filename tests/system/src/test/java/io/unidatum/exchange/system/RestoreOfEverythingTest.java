@@ -163,7 +163,7 @@ class RestoreOfEverythingTest {
         admin("deposit " + BEN + " EUR 50 --id wire-2");
         custodian("POST", "deposits", "{\"id\":\"SEPA 7\",\"account\":\"1003\",\"asset\":\"EUR\",\"amount\":\"70\"}");
         admin("adjust --reason recalled -- " + BEN + " EUR -3");
-        admin("adjust --reason recalled -- " + BEN + " EUR -3");
+        admin("adjust --reason recalled --id again -- " + BEN + " EUR -3");
         admin("deposit " + DEBTOR + " EUR 500 --id wire-3");
         await().atMost(TIMEOUT).until(() -> hasEuros(DEBTOR));
         admin("end-withdrawal " + withdraw(DEBTOR, "EUR", "450", "DE51370400440532013005") + " --completed wire-4");

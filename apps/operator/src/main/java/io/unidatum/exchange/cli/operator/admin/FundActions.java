@@ -58,7 +58,7 @@ final class FundActions {
             final String what = Echo.amount(units, target) + ", " + payment.describe();
             final List<String> warnings = warningsAbout(state(), account);
             if (payment.transaction() != null) {
-                checkTransaction(payment, target).ifPresent(warnings::add);
+                requireNewTransaction(payment, target);
             } else if (view().encodingVersion() >= EncodingVersions.LIFECYCLES) {
                 checkReference(payment, target, units).ifPresent(warnings::add);
             }
@@ -73,29 +73,8 @@ final class FundActions {
             });
         }
 
-        /**
-         * Scripts have always booked 64 plain digits without a ledger, and the cluster refuses their repetition. They
-         * therefore get a warning if the ledger cannot be searched, whereas other spellings are refused.
-         */
-        private Optional<String> checkTransaction(final PaymentId payment, final AssetView target) {
-            final boolean isPlain = id.equalsIgnoreCase(payment.transaction());
-            try {
-                requireNewTransaction(payment, target);
-                return Optional.empty();
-            } catch (final SQLException ex) {
-                if (!isPlain) {
-                    throw postgres.unusable(ex);
-                }
-            } catch (final UserError ex) {
-                if (!isPlain || !Rejects.isCauseOf(RejectReason.DEPOSIT_NOT_CHECKED, ex)) {
-                    throw ex;
-                }
-            }
-            return Optional.of(Echo.warning("the ledger could not be searched for other spellings of the transaction"));
-        }
-
         /** The cluster knows one id of a transaction. Only the ledger can tell whether it was booked under another. */
-        private void requireNewTransaction(final PaymentId payment, final AssetView target) throws SQLException {
+        private void requireNewTransaction(final PaymentId payment, final AssetView target) {
             final long sequence = view().sequence();
             try (Connection connection = connect()) {
                 final LedgerPayments ledger = new LedgerPayments(connection);
@@ -109,6 +88,8 @@ final class FundActions {
                             "rejected, " + RejectReason.DUPLICATE_DEPOSIT + ": this transaction was credited"
                                     + " to the account, or custody is about to; the balance is unchanged");
                 }
+            } catch (final SQLException ex) {
+                throw postgres.unusable(ex);
             }
         }
 
@@ -151,7 +132,7 @@ final class FundActions {
         }
     }
 
-    @Command(name = "adjust", description = "Corrects a balance, up or down.")
+    @Command(name = "adjust", description = "Corrects a balance, up or down. Repeating it has no effect.")
     static final class Adjust extends AdminAction implements UsesRunningSettings {
         @Mixin
         private PostgresSettings postgres;
@@ -174,7 +155,8 @@ final class FundActions {
         @Option(
                 names = "--id",
                 paramLabel = "TEXT",
-                description = "Unique id of the correction, which makes it safe to repeat. The customer sees it")
+                description = "Unique id of the correction, which the customer sees. Without it, the account, the "
+                        + "amount and the reason identify the correction")
         private String id;
 
         @Override
@@ -185,20 +167,24 @@ final class FundActions {
             final String what = Echo.amount(units, target) + (id == null ? "" : ", reference \"" + id + "\"");
             final String done = "Account " + account + " is adjusted by " + what;
             propose(client, withNotes("Adjust account " + account + " by " + what, warnings));
-            if (id == null) {
+            if (id == null && view().encodingVersion() < EncodingVersions.LIFECYCLES) {
                 applyAndReport(
                         client, AdminRequests.adjust(account, target.assetId(), units, reason(reason)), done, warnings);
                 return;
             }
             requireVersion(view(), EncodingVersions.LIFECYCLES, "an adjustment's id");
-            if (FieldText.utf8("an id", id, ReadableTexts.MAX_PAYMENT_TEXT_LENGTH)
-                    .isBlank()) {
+            final String reference =
+                    id == null ? "" : FieldText.utf8("an id", id, ReadableTexts.MAX_PAYMENT_TEXT_LENGTH);
+            if (id != null && reference.isBlank()) {
                 throw new UserError("the id is empty: give one, or leave out --id");
             }
-            final byte[] adjustmentId = OneTimeCommand.id("adjustment", id);
+            final byte[] adjustmentId = id == null
+                    ? OneTimeCommand.id(
+                            "adjustment's terms", account + " " + target.assetId() + " " + units + " " + reason(reason))
+                    : OneTimeCommand.id("adjustment", id);
             try {
                 new OneTimeCommand(postgres, data).apply(adjustmentId, checked -> {
-                    final FundRequests.Id once = new FundRequests.Id(adjustmentId, checked, id);
+                    final FundRequests.Id once = new FundRequests.Id(adjustmentId, checked, reference);
                     applyAndReport(
                             client,
                             FundRequests.adjust(account, target.assetId(), units, once, reason(reason)),
@@ -206,11 +192,15 @@ final class FundActions {
                             warnings);
                 });
             } catch (final UserError ex) {
-                throw Rejects.isCauseOf(RejectReason.DUPLICATE_DEPOSIT, ex)
-                        ? new UserError("rejected, " + RejectReason.DUPLICATE_DEPOSIT
-                                + ": an adjustment with this id was made before; the balance is unchanged")
-                        : ex;
+                throw Rejects.isCauseOf(RejectReason.DUPLICATE_DEPOSIT, ex) ? repeated() : ex;
             }
+        }
+
+        private UserError repeated() {
+            final String identity = id == null ? "the same account, amount and reason" : "this id";
+            return new UserError("rejected, " + RejectReason.DUPLICATE_DEPOSIT + ": an adjustment with " + identity
+                    + " was made before; the balance is unchanged"
+                    + (id == null ? ". To make another, give it an --id" : ""));
         }
     }
 

@@ -50,6 +50,13 @@ class AdminCommandTest {
     }
 
     @Test
+    void shouldNotCreditATransactionWhileTheLedgerCannotBeSearched() {
+        assertThat(admin(1, "deposit", Long.toString(ACCOUNT), "BTC", "1", "--id", "ab".repeat(32)))
+                .contains("PostgreSQL")
+                .doesNotContain("is credited");
+    }
+
+    @Test
     void shouldLeadAMarketThroughItsStates() {
         assertThat(admin(0, "status", "DEC/USD", "post-only")).startsWith("DEC/USD is post-only (sequence ");
         assertThat(admin(0, "status", "DEC-USD", "auction", "--for", "1h", "--reason", "opening"))

@@ -230,6 +230,18 @@ class BankMoneyTest extends BankHarness {
     }
 
     @Test
+    void shouldNotRepeatAnAdjustmentWithoutId() {
+        assertThat(admin("adjust", "1008", "USD", "7", "--reason", "goodwill")).contains("is adjusted by 7 USD");
+
+        assertThat(admin("adjust", "1008", "usd", "7.00", "--reason", "goodwill"))
+                .contains("the same account, amount and reason", "--id");
+        assertThat(admin("adjust", "1008", "USD", "7", "--reason", "goodwill", "--id", "again"))
+                .contains("is adjusted");
+        assertThat(admin("adjust", "1008", "USD", "7", "--reason", "more goodwill"))
+                .contains("is adjusted");
+    }
+
+    @Test
     void shouldRefuseMoreDecimalsThanTheAssetHas() throws IOException {
         admin("create-asset", "90", "CHF", "--decimals", "2");
         Files.writeString(folder.resolve("francs.csv"), "account,amount\n1009,0.125\n");
