@@ -63,7 +63,7 @@ public final class ReferencePrices {
 
     /** Returns whether the reference price will now stay as it is until the instrument changes. */
     private static boolean move(final Instrument instrument, final long fromSecond, final long toSecond) {
-        // Unless the market is open, nobody can trade with an absurd quote, and the book may be crossed.
+        // The book of a market that is not open shows no fair price: it may be crossed, and nobody can trade on it.
         if (instrument.referencePrice() == 0 || instrument.publishedStatus() != InstrumentStatus.OPEN) {
             return true;
         }

@@ -38,10 +38,10 @@ class SpotApiParametersTest {
     private static final String DEC = "DEC37USD";
     private static final String ETH = "ETH37USD";
 
-    /** What differs between two equal queries. */
+    /** The fields that differ between the responses to two equal queries. */
     private static final String CLOCKS = "\"(serverTime|openTime|closeTime|updateTime|lastUpdateId)\":\\d+";
 
-    /** What differs between two equal commands: times, ids, generated names, and the serial numbers of given names. */
+    /** The parts that differ between the responses to two equal commands: times, ids and generated names. */
     private static final String IDS = "\"\\w*([tT]ime|Id)\":\\d+|\"[0-9a-f]{22}\"|~\\d+";
 
     private static final Map<String, String> PLACEHOLDERS = new HashMap<>();
