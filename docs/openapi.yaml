@@ -1323,7 +1323,7 @@ paths:
   /api/v1/people/stop:
     post:
       tags: [People]
-      summary: Undo a change with the token from its e-mail; this also removes the password, and ends all sessions and API keys
+      summary: Undo a change with the token from its e-mail; this also removes the password, ends all sessions and API keys, and cancels open withdrawals
       operationId: stopByEmail
       security: []
       requestBody:

@@ -417,8 +417,8 @@
         <field name="timeoutNs" id="2" type="int64" description="1 s to 1 day; 0 switches it off"/>
     </sbe:message>
     <sbe:message name="CancelWithdrawal" id="29" sinceVersion="11" description="Asks the payer to fail an open withdrawal of
-        header.account. It moves no money: the withdrawal stays open until EndWithdrawal. Role gateway or operator. Blocked
-        accounts can send it too. Never part of a batch.">
+        header.account. It moves no money: the withdrawal stays open until EndWithdrawal. Role gateway, operator or
+        accounts. Blocked accounts can send it too. Never part of a batch.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="withdrawalId" id="2" type="uint64"/>
     </sbe:message>

@@ -61,7 +61,7 @@ public final class AccountsService implements AutoCloseable {
                 new LoginHandlers(ctx, links, people, keys, passkeys, check, devices).endpoint();
         new ProfileHandlers(people, firms, keys, factors, passkeys, check, support, closer).addTo(endpoint);
         new AddressBookHandlers(people, new AddressBook(ctx, database, notifier), check).addTo(endpoint);
-        new UndoHandler(database, keys, notifier).addTo(endpoint);
+        new UndoHandler(database, keys, firms, notifier).addTo(endpoint);
         new PasskeyHandlers(ctx.brandName, people, passkeys, factors, check, attempts).addTo(endpoint);
         new WithdrawalConfirmations(database, people, check).addTo(endpoint);
         try {

@@ -13,6 +13,8 @@ record Firms(PeopleDatabase database, KeyCommands commands) {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final String SUB_ACCOUNTS = "SELECT account_id FROM public.accounts WHERE master_account = ?";
+    private static final String OPEN_WITHDRAWALS =
+            "SELECT withdrawal_id FROM public.withdrawals WHERE account_id = ? AND state = 1";
 
     /** Returns the requested account after checking that the user owns it. The default is the master account. */
     long requireOwned(final Person person, final String named) {
@@ -34,6 +36,13 @@ record Firms(PeopleDatabase database, KeyCommands commands) {
     List<Long> subAccounts(final Person person) {
         awaitLedger();
         return known(person);
+    }
+
+    /** Asks for the cancel of the user's open withdrawals. Only a master account can have any. */
+    void cancelWithdrawals(final Person person) {
+        awaitLedger();
+        database.list(OPEN_WITHDRAWALS, row -> row.getLong(1), person.account())
+                .forEach(withdrawal -> commands.cancelWithdrawal(person.account(), withdrawal));
     }
 
     private List<Long> known(final Person person) {

@@ -71,6 +71,16 @@ final class KeyCommands {
         }
     }
 
+    /** Asks the payer to fail a withdrawal. A withdrawal that has ended meanwhile needs no cancel. */
+    void cancelWithdrawal(final long account, final long withdrawal) {
+        final CommandEncoder commands = commandsFor(account);
+        commands.cancelWithdrawal().withdrawalId(withdrawal);
+        final RejectReason reason = send(commands);
+        if (reason != RejectReason.UNKNOWN_WITHDRAWAL) {
+            require(reason);
+        }
+    }
+
     /** Creates or updates a key. */
     void set(final KeyTerms key, final boolean enabled) {
         final CommandEncoder commands = commandsFor(key.account());

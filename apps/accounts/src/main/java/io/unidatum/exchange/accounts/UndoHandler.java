@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Handles the undo link of a security notification. The owner says that an intruder made the change, so the link also
  * closes the other ways in which the intruder could return. Thread safe.
  */
-record UndoHandler(PeopleDatabase database, UserKeys keys, SecurityNotifier notifier) {
+record UndoHandler(PeopleDatabase database, UserKeys keys, Firms firms, SecurityNotifier notifier) {
     private static final Logger LOGGER = LoggerFactory.getLogger(UndoHandler.class);
     private static final String FIND_OWNER = Person.COLUMNS + """
             FROM person WHERE person_id IN (
@@ -54,12 +54,31 @@ record UndoHandler(PeopleDatabase database, UserKeys keys, SecurityNotifier noti
         final Person owner = ownerOf(hash);
         database.change("UPDATE person SET password_hash = NULL WHERE person_id = ?", owner.id());
         keys.revokeAll(owner);
+        final String withdrawals = cancelWithdrawals(owner);
         database.run(connection -> {
             undo(connection, owner, hash);
+            notifier.inform(
+                    connection,
+                    owner,
+                    "Your log-in is locked",
+                    "A change of your account was undone. Nobody can log in until you choose a new password.\n"
+                            + "Pending changes were cancelled, and passkeys of the last 7 days were removed.\n"
+                            + withdrawals);
             return null;
         });
         LOGGER.warn("event=warning_undone account={}", owner.account());
         return AccountsResponse.of(Map.of());
+    }
+
+    /** Returns the result in words for the owner. A failure must not keep the intruder's other changes in force. */
+    private String cancelWithdrawals(final Person owner) {
+        try {
+            firms.cancelWithdrawals(owner);
+            return "Open withdrawals are being cancelled, unless they are already paid. Check them under Funds.";
+        } catch (final RequestRefusal ex) {
+            LOGGER.warn("event=withdrawals_not_cancelled account={} reason={}", owner.account(), ex.code());
+            return "Open withdrawals could not be cancelled. Log in at once, and cancel them under Funds.";
+        }
     }
 
     private Person ownerOf(final byte[] hash) {
@@ -74,7 +93,7 @@ record UndoHandler(PeopleDatabase database, UserKeys keys, SecurityNotifier noti
         return person;
     }
 
-    private void undo(final Connection connection, final Person owner, final byte[] hash) throws SQLException {
+    private static void undo(final Connection connection, final Person owner, final byte[] hash) throws SQLException {
         for (final String statement : UNDO) {
             Sql.change(connection, statement, hash);
         }
@@ -82,11 +101,5 @@ record UndoHandler(PeopleDatabase database, UserKeys keys, SecurityNotifier noti
             Sql.change(connection, statement, owner.id());
         }
         RecoveryCodes.removeWithoutFactor(connection, owner);
-        notifier.inform(
-                connection,
-                owner,
-                "Your log-in is locked",
-                "A change of your account was undone. Nobody can log in until you choose a new password.\n"
-                        + "Pending changes were cancelled, and passkeys of the last 7 days were removed.");
     }
 }

@@ -245,7 +245,7 @@ public final class CommandRouter {
         add(
                 new CancelWithdrawalDecoder(),
                 EncodingVersions.SAFEGUARDS,
-                GATEWAY | OPERATOR,
+                GATEWAY | OPERATOR | ACCOUNTS,
                 new CancelWithdrawalHandler(state, withdrawals));
         add(new EndWithdrawalDecoder(), 3, OPERATOR | ADAPTER, new EndWithdrawalHandler(state, withdrawals));
         add(new SetWithdrawalRulesDecoder(), 3, OPERATOR, new SetWithdrawalRulesHandler(state, withdrawals));

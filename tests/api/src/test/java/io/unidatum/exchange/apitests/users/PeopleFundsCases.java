@@ -61,6 +61,21 @@ abstract class PeopleFundsCases extends PeopleExchange {
     }
 
     @Test
+    void shouldCancelOpenWithdrawalsWhenTheOwnerUndoesAnIntrudersChange() throws SQLException {
+        final Person person = signUp("drained@example.com");
+        person.receive(DEC, 1_000 * UNIT);
+        final String warning =
+                person.here().post("/api/v1/people/keys", "{\"label\":\"x\"}").text("message");
+        final String id = withdraw(person, "25").text("withdrawal_id");
+
+        assertThat(stop(warning).status()).isEqualTo(200);
+
+        books.awaitWritten(exchange.commit(TestCommands.recordStateHash()));
+        assertThat(number("SELECT count(cancel_requested_at) FROM withdrawals WHERE withdrawal_id = " + id))
+                .isOne();
+    }
+
+    @Test
     void shouldReportTheRemainderThatTheStateMachineAllows() throws SQLException {
         final Person person = signUp("limited@example.com");
         person.receive(DEC, 1_000 * UNIT);

@@ -246,7 +246,7 @@ final class ModelCommands {
                 new Kind(
                         CancelWithdrawalDecoder.BLOCK_LENGTH,
                         11,
-                        EnumSet.of(Role.GATEWAY, Role.OPERATOR),
+                        EnumSet.of(Role.GATEWAY, Role.OPERATOR, Role.ACCOUNTS),
                         exchange.withdrawals::onCancel));
     }
 
