@@ -1850,7 +1850,7 @@ components:
         id: {type: string}
         time: {type: string, format: date-time}
         text: {type: string}
-    CancelReason: {type: string, enum: [user, ioc_remainder, no_liquidity, protection_price, self_trade, operator, expired, disconnect, fill_or_kill, post_only, reduce_only, price_collar, oco, kill_switch, dead_man, mass_quote, mass_cancel, oto, maker_protection, delisted, market_changed]}
+    CancelReason: {type: string, enum: [user, ioc_remainder, no_liquidity, protection_price, self_trade, operator, expired, disconnect, fill_or_kill, post_only, reduce_only, price_collar, oco, kill_switch, dead_man, mass_quote, mass_cancel, oto, maker_protection, delisted, market_changed, recovery]}
     Fill:
       type: object
       required: [trade_id, price, quantity, fee, role, time]

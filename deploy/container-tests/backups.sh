@@ -39,8 +39,15 @@ abandon_container() {
 }
 users_of_scratch() { docker ps --all --quiet --filter "volume=${COMPOSE_PROJECT_NAME}_scratch" | wc --lines; }
 
-# trade NAME: opens the markets again, and trades.
+release_pause() {
+    local item name
+    item=$("$root/deploy/exchange" operator admin held list | sed -n 's/^Item \([0-9]*\): pause .*/\1/p')
+    for name in ann ben; do SUDO_USER=$name "$root/deploy/exchange" operator admin held release "$item"; done
+}
+
+# trade NAME: releases the payments, opens the markets again, and trades.
 trade() {
+    check "$1" 'is released' release_pause
     check "$1" 'is open' "$root/deploy/exchange" operator admin resume all --reason restore
     check "$1" '"status":"new"' order 1001 sell 100
     check "$1" '"status":"filled"' order 1002 buy 100

@@ -128,3 +128,11 @@ start_decoin() {
     DATA_DIR=$folder/decoin BIND_HOST=10.77.0.9 DECOIN_DEVNET_RAISED_STAKE=true \
         "$here/../../tools/cli/target/exchange/bin/exchange" decoin-devnet >"$folder/decoin.log" 2>&1 &
 }
+
+# release_pause COMMAND: two operators end the pause of payments that follows a restore.
+release_pause() {
+    local item name
+    run operator "$1 admin held list"
+    item=$(sed -n 's/^Item \([0-9]*\): pause .*/\1/p' "$folder/output")
+    for name in ann ben; do run operator "SUDO_USER=$name $1 admin held release $item"; done
+}

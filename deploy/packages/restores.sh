@@ -30,6 +30,7 @@ back_up() {
 
 # Nodes that had kept their data would give the ledger the lost trade again.
 trade_after_restore() {
+    release_pause "$site/exchange"
     admin resume all --reason restore
     for i in 1 3; do wait_for 60 "host$i does not serve after the restore" serves "10.77.0.$i"; done
     trade 10.77.0.1 10.77.0.3

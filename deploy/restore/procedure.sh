@@ -254,7 +254,8 @@ finish_restore() {
     if $with_nodes; then
         echo "Tell the customers what is lost: see $record."
         name_given_up_records
-        echo "All markets are halted, and nothing is paid, until you run the operator's command 'admin resume all'."
+        echo "All open orders are cancelled. All markets are halted until the operator's command 'admin resume all'."
+        echo "Nothing is paid until two operators release the pause that 'admin held list' shows."
     fi
     [ ! -s "$record/warnings.txt" ] || cat "$record/warnings.txt"
     $is_clean || fail "the restore is complete, but its reconciliation is not clean: see 'exchange manual reconciliation'"

@@ -121,7 +121,7 @@ AS $function$
     WHEN 8 THEN 'disconnect' WHEN 9 THEN 'fill_or_kill' WHEN 10 THEN 'post_only' WHEN 11 THEN 'reduce_only'
     WHEN 12 THEN 'price_collar' WHEN 13 THEN 'oco' WHEN 14 THEN 'kill_switch' WHEN 15 THEN 'dead_man'
     WHEN 16 THEN 'mass_quote' WHEN 17 THEN 'mass_cancel' WHEN 18 THEN 'oto' WHEN 19 THEN 'maker_protection'
-    WHEN 20 THEN 'delisted' WHEN 21 THEN 'market_changed' ELSE code::text END $function$;
+    WHEN 20 THEN 'delisted' WHEN 21 THEN 'market_changed' WHEN 22 THEN 'recovery' ELSE code::text END $function$;
 
 CREATE OR REPLACE FUNCTION public.candles_of(width interval, since timestamp with time zone, until timestamp with time zone)
  RETURNS TABLE(instrument_id bigint, start timestamp with time zone, open bigint, high bigint, low bigint, close bigint, volume numeric, notional numeric, trades bigint)
@@ -2118,20 +2118,6 @@ COMMENT ON TABLE partitions IS 'The partitions of each table. Remove old rows wi
 COMMENT ON COLUMN partitions.from_time IS 'First time in it; -infinity: the rows of before there were partitions';
 COMMENT ON COLUMN partitions.to_time IS 'First time behind it';
 
-CREATE TABLE payment_holds (
-  sequence bigint NOT NULL,
-  change_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
-  cause text,
-  author text,
-  changed_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
-  PRIMARY KEY (sequence, change_id),
-  CHECK (cause = ANY (ARRAY['restore'::text, 'unrepaired'::text]))
-);
-COMMENT ON TABLE payment_holds IS 'Each start and end of a hold on all payments. The row with the highest key applies';
-COMMENT ON COLUMN payment_holds.sequence IS 'The end of the journal at the time, which the ledger may not have reached';
-COMMENT ON COLUMN payment_holds.cause IS 'Null if the row ends a hold';
-COMMENT ON COLUMN payment_holds.author IS 'The operator who has resumed the exchange; null in all other rows';
-
 CREATE TABLE pending_indexes (
   name text NOT NULL,
   table_name text NOT NULL,
@@ -2447,11 +2433,13 @@ CREATE TABLE replaced_databases (
   ended_at timestamp with time zone NOT NULL,
   logins_compared_at timestamp with time zone,
   reported_at timestamp with time zone,
+  is_accepted boolean NOT NULL DEFAULT false,
   PRIMARY KEY (ended_at)
 );
 COMMENT ON TABLE replaced_databases IS 'The databases from before a restore or takeover that "settlement adopt" has read';
 COMMENT ON COLUMN replaced_databases.logins_compared_at IS 'Null in the row that this migration adds. Databases that ended before that row were replaced by an earlier release';
-COMMENT ON COLUMN replaced_databases.reported_at IS 'A later "admin resume all" accepts the changes that are still lost';
+COMMENT ON COLUMN replaced_databases.reported_at IS 'A later release of a pause of all assets accepts the changes that are still lost';
+COMMENT ON COLUMN replaced_databases.is_accepted IS 'An operator of version 0.6.0 has accepted the changes that are still lost';
 
 CREATE TABLE revenue_counted_firms (
   day date NOT NULL,
@@ -3373,14 +3361,10 @@ CREATE VIEW orders_decimal AS
 COMMENT ON COLUMN orders_decimal.waits_in IS 'Of an open order: book, or trigger while it waits outside the book for its stop price, its entry or liquidity';
 
 CREATE VIEW payment_hold AS
- SELECT cause, changed_at
-   FROM ( SELECT payment_holds.sequence, payment_holds.change_id, payment_holds.cause,
-            payment_holds.author, payment_holds.changed_at
-           FROM payment_holds
-          ORDER BY payment_holds.sequence DESC, payment_holds.change_id DESC
-         LIMIT 1) latest
-  WHERE cause IS NOT NULL;
-COMMENT ON VIEW payment_hold IS 'Has one row while all payments are held';
+ SELECT 'restore'::text AS cause, held_at AS changed_at
+   FROM held_items
+  WHERE kind = 'pause'::text AND asset IS NULL AND state = 'held'::text;
+COMMENT ON VIEW payment_hold IS 'The pauses of all assets that are in force';
 
 CREATE VIEW position_differences AS
  SELECT account_id, instrument_id, COALESCE(p.quantity, 0::bigint) AS "position",

@@ -94,6 +94,7 @@ const REASONS = {
   disconnect: t`your program was disconnected`, dead_man: t`your dead-man timer ran out`, kill_switch: t`the operator or a kill switch blocked your account`,
   operator: t`by the exchange’s operator`, maker_protection: t`your market-maker protection was triggered`,
   delisted: t`the market was delisted`, market_changed: t`it no longer fits the market’s new price step or quantity step`,
+  recovery: t`the exchange was recovered after an outage`,
 };
 
 /** Why the order, or the rest of it, is gone. */

@@ -146,6 +146,14 @@ check_backup() {
     from_manual "Check a backup"
 }
 
+release_pause() {
+    local item name
+    item=$(operator admin held list | sed -n 's/^Item \([0-9]*\): pause .*/\1/p')
+    for name in ann ben; do
+        kube exec statefulset/exchange-operator -- env SUDO_USER=$name start admin held release "$item"
+    done
+}
+
 step_restore() {
     local account=$((2000 + RANDOM))
     operator admin create-account $account
@@ -168,6 +176,7 @@ step_restore() {
     operator admin deposit $account USD 7000 --id="lost-$account"
     operator settlement adopt
     from_manual "5. Resume"
+    release_pause
     prints 8234.5 operator admin show balances $account || fail "the lost deposit is not credited exactly once"
     # The earlier backups and the bucket now contain history that the exchange has abandoned.
     check_backup

@@ -143,6 +143,7 @@
         <validValue name="MAKER_PROTECTION" description="The account's quotes were filled faster than its protection allows">19</validValue>
         <validValue name="DELISTED" description="Its instrument was delisted">20</validValue>
         <validValue name="MARKET_CHANGED" description="It does not fit its instrument's new tick or lot">21</validValue>
+        <validValue name="RECOVERY" description="A restore or takeover may have lost its cancel or its fills; needs encoding version 14">22</validValue>
     </enum>
     <enum name="InstrumentStatus" encodingType="uint8">
         <validValue name="OPEN">1</validValue>

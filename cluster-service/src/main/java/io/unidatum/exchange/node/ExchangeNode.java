@@ -323,7 +323,10 @@ public final class ExchangeNode implements AutoCloseable {
                 .truncationGuard(positions::beforeTruncation)
                 .appendPositionListener(positions::onReported);
         if (restoreMark.isSet()) {
-            consensus.appVersion(ExchangeService.APP_VERSION_AFTER_RESTORE);
+            consensus.appVersion(
+                    restoreMark.isComplete()
+                            ? ExchangeService.APP_VERSION_AFTER_RESTORE
+                            : ExchangeService.APP_VERSION_AFTER_LOSS);
         }
         final ClusteredService service = ctx.service.apply(new ServiceContext(
                 operators,
@@ -370,8 +373,8 @@ public final class ExchangeNode implements AutoCloseable {
 
     private void onFacts(final ServiceFacts facts, final ConsensusModule.Context consensus) {
         if (restoreMark.removeIfPassed(facts.servicePosition())) {
-            // Stop announcing the restore. The consensus module reads this value on another thread. A stale read is
-            // harmless: it only makes the event sequence skip ahead one more time.
+            // Stop announcing the restore. The consensus module reads this value on another thread. A stale read
+            // takes an election at this very moment, and only repeats the announcement.
             consensus.appVersion(ExchangeService.APP_VERSION);
         }
         health.onFacts(facts);

@@ -1,12 +1,10 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -54,9 +52,7 @@ final class PauseWatch implements Agent {
     }
 
     private static CustodyHealth read(final Connection connection) throws SQLException {
-        final List<String> reasons = new ArrayList<>();
-        PaymentHolds.current(connection).ifPresent(cause -> reasons.add(cause.text()));
-        WithdrawalPauses.open(connection).forEach(pause -> reasons.add(pause.text()));
+        final List<String> reasons = WithdrawalPauses.reasons(connection);
         if (reasons.isEmpty()) {
             return new CustodyHealth(Diagnosis.UP, 0, Map.of());
         }

@@ -4,7 +4,7 @@ import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -156,11 +156,10 @@ final class JournalFollower implements Agent, JournalHandler {
 
     @Override
     public void onGap(final long sequence) {
-        nextSequence = sequence;
         if (sequence > origin.stored().sequence()) {
-            // Payments that the lost events have recorded could be made again.
-            batch.reference.add(PaymentHolds.AFTER_GAP, sequence);
+            batch.reference.add(RecoveryPause.AT_GAP, nextSequence - 1, RecoveryPause.RESTORE.detail());
         }
+        nextSequence = sequence;
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.fixtures.postgres.Treasury;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;
 import io.unidatum.exchange.ledger.cluster.TransactionCredits;
@@ -16,6 +17,7 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Hmac;
@@ -114,15 +116,15 @@ class CustodianApiTest {
     }
 
     @Test
-    void shouldListNoWithdrawalOfAPausedAssetOrDuringAHold() throws Exception {
+    void shouldListNoWithdrawalOfAPausedAssetOrAfterARecovery() throws Exception {
         exchange.requestWithdrawal(ALICE, 3, ONE, 0, "CH9300762011623852957");
         change("INSERT INTO withdrawal_checks SELECT withdrawal_id, 'accepted', '', 'test' FROM withdrawals");
         assertThat(list()).contains("CHF");
 
-        change("INSERT INTO payment_holds (sequence, cause) VALUES (1, 'restore')");
+        new Database(dataSource).change(RecoveryPause::beginUnrepaired);
         assertThat(list()).startsWith("200").doesNotContain("CHF");
 
-        change("INSERT INTO payment_holds (sequence) VALUES (1)");
+        new Database(dataSource).change(Treasury::releasePauses);
         assertThat(list()).contains("CHF");
 
         new Database(dataSource).change(connection -> WithdrawalPauses.pauseForNegativeBalance(connection, 7, 3, -1));

@@ -3,7 +3,8 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.fixtures.postgres.Treasury;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -37,14 +38,20 @@ class PaymentPauseTest {
     }
 
     @Test
-    void shouldEndAHoldThatTheLedgerReadsOnlyAfterTheResumption() throws SQLException {
+    void shouldPauseAllAssetsOnceForATakeOverAndItsGap() throws SQLException {
         try (Connection connection = postgres.connect(database)) {
-            PaymentHolds.end(connection, 100, "ann");
-            Sql.change(connection, PaymentHolds.AFTER_GAP, 100L);
-            assertThat(WithdrawalPauses.assets(connection)).isEmpty();
+            Sql.change(connection, RecoveryPause.AT_GAP, 100L, RecoveryPause.RESTORE.detail());
+            assertThat(RecoveryPause.RESTORE.since(connection)).isPresent();
 
-            Sql.change(connection, PaymentHolds.AFTER_GAP, 101L);
+            RecoveryPause.beginTakeOver(connection, 100);
+            Sql.change(connection, RecoveryPause.AT_GAP, 100L, RecoveryPause.RESTORE.detail());
             assertThat(WithdrawalPauses.assets(connection)).containsExactlyInAnyOrder("BTC", "EUR");
+            assertThat(WithdrawalPauses.reasons(connection)).containsExactly(RecoveryPause.TAKE_OVER.detail());
+            assertThat(RecoveryPause.RESTORE.since(connection)).isEmpty();
+
+            Treasury.releasePauses(connection);
+            RecoveryPause.beginTakeOver(connection, 100);
+            assertThat(WithdrawalPauses.assets(connection)).isEmpty();
         }
     }
 }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.Purge;
 import io.unidatum.exchange.engine.state.Purges;
 import io.unidatum.exchange.sbe.common.CancelReason;
+import java.util.Arrays;
 
 /**
  * Cancels the sets of orders that no firm's limit bounds: those that expire together, those of an operator's mass
@@ -71,6 +72,26 @@ public final class BulkCancellation {
     /** Cancels all orders of an instrument that has been delisted, at once or later, and returns their number. */
     int cancelDelisted(final Instrument instrument) {
         return cancel(instrument, OrderSides.BOTH, CancelReason.DELISTED);
+    }
+
+    /**
+     * Cancels every open order at once, because a recovery may have lost its end. No market trades yet, so there is no
+     * need for a purge.
+     *
+     * @param afterSlice runs after each slice, so that the journal's readers get commands of a bounded size.
+     */
+    public void cancelRecovered(final Runnable afterSlice) {
+        final CancelReason reason = state.hasRecoveryReason() ? CancelReason.RECOVERY : CancelReason.OPERATOR;
+        final ProgressCounter progress = new ProgressCounter(state.onProgress());
+        final long[] ids = new SelectedOrderIds(state, order -> {
+                    progress.step();
+                    return true;
+                })
+                .sortedIds();
+        for (int from = 0; from < ids.length; from += purges.sliceSize()) {
+            cancellation.cancel(Arrays.copyOfRange(ids, from, Math.min(ids.length, from + purges.sliceSize())), reason);
+            afterSlice.run();
+        }
     }
 
     /** Cancels one slice. A purge that uses up the slice goes last, so that small ones do not wait for its end. */

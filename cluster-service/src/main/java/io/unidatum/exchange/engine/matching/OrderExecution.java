@@ -310,9 +310,10 @@ public final class OrderExecution implements MarketResumption {
     }
 
     private static CancelReason reasonOfOtherLeg(final CancelReason reason) {
-        final boolean concernsBoth =
-                reason == CancelReason.OTO || reason == CancelReason.DELISTED || reason == CancelReason.MARKET_CHANGED;
-        return concernsBoth ? reason : CancelReason.OCO;
+        return switch (reason) {
+            case OTO, DELISTED, MARKET_CHANGED, RECOVERY -> reason;
+            default -> CancelReason.OCO;
+        };
     }
 
     /** Unlinks an order that is being cancelled. Returns its other leg, unless there is none or that stays open. */

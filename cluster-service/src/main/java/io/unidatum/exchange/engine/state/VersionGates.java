@@ -407,6 +407,11 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
 
+    /** Whether the journal's readers know the cancel reason {@code RECOVERY}. */
+    public final boolean hasRecoveryReason() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
     /** Whether the request id of a refused withdrawal or transfer may be used again. */
     public final boolean forgetsRefusedPayments() {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;

@@ -27,6 +27,7 @@ public final class PositionFile {
     private static final int LENGTH = 512;
     private static final int EXECUTED_OFFSET = 0;
     private static final int EXECUTED_TERM_OFFSET = 8;
+    private static final int EVENTS_OFFSET = 16;
     private static final int REPORTED_OFFSET = 128;
     private static final int DIVERGED_OFFSET = 256;
     private static final int CHECKSUM_BITS = 16;
@@ -73,6 +74,11 @@ public final class PositionFile {
         return get(EXECUTED_TERM_OFFSET) / FrameDescriptor.FRAME_ALIGNMENT;
     }
 
+    /** A position after which no entry that this node has executed has produced an event. */
+    public long eventsEnd() {
+        return isValid(EVENTS_OFFSET) ? get(EVENTS_OFFSET) : executed();
+    }
+
     /** Whether the entry that ends at a position has been executed before. */
     public boolean hasExecuted(final long position) {
         return position <= executed();
@@ -93,6 +99,11 @@ public final class PositionFile {
         if (position > executed()) {
             put(EXECUTED_OFFSET, position);
         }
+    }
+
+    /** Called by the service after {@link #onExecuted}, if the entry has produced events. */
+    public void onEvents() {
+        put(EVENTS_OFFSET, executed());
     }
 
     /** Called by the service at the first entry of a term. The term is scaled so that it is stored like a position. */

@@ -79,7 +79,7 @@ public final class BackupRestore {
                 throw new BackupException(nodeDir + " is not empty: stop the node, move its folder away (it may "
                         + "have what the backup lacks), and restore again");
             }
-            RestoreMark.write(nodeDir, manifest.logPosition());
+            RestoreMark.write(nodeDir, manifest.logPosition(), false);
             for (final String file : manifest.files().keySet()) {
                 extract(file, nodeDir);
             }

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Marks a node whose log comes from a backup or from another site, and so may lack commands that were acknowledged.
- * The mark is a file that holds the end of that log. It lasts until the node has executed anything beyond that end.
+ * The mark is a file that holds the end of that log, and whether the log is known to be complete. It lasts until the
+ * node has executed anything beyond that end.
  *
  * <p>A marked node that becomes leader announces the restore in its term's first log entry. A marked node that only
  * rejoins a running cluster loses the mark without effect. Updated on the service's thread; any thread may read it.
@@ -22,24 +23,37 @@ public final class RestoreMark {
     private static final String FILE = "restored";
     private static final long NONE = -1;
 
+    /** Earlier builds would keep the open orders. They cannot parse either word, and so refuse to start. */
+    private static final String COMPLETE = " complete";
+
+    private static final String INCOMPLETE = " incomplete";
+
     private final Path file;
+    private final boolean isComplete;
     private volatile long logPosition;
     private volatile long sequence = NONE;
 
     /** Reads the mark in a node's folder, if there is one. */
     public RestoreMark(final Path dataDir) throws IOException {
         file = dataDir.resolve(FILE);
+        final String text = Files.exists(file) ? Files.readString(file).strip() : Long.toString(NONE);
+        isComplete = text.endsWith(COMPLETE);
         try {
-            logPosition =
-                    Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : NONE;
+            logPosition = Long.parseLong(text.replace(isComplete ? COMPLETE : INCOMPLETE, ""));
         } catch (final NumberFormatException ex) {
             throw new IOException(file + " is damaged: restore this node again, or start it with an empty folder", ex);
         }
     }
 
     /** Writes the mark into a node's folder. {@code logPosition} is the end of the restored log. */
-    public static void write(final Path dataDir, final long logPosition) throws IOException {
-        DurableFiles.replace(dataDir.resolve(FILE), (logPosition + "\n").getBytes(StandardCharsets.US_ASCII));
+    public static void write(final Path dataDir, final long logPosition, final boolean isComplete) throws IOException {
+        final String text = logPosition + (isComplete ? COMPLETE : INCOMPLETE) + "\n";
+        DurableFiles.replace(dataDir.resolve(FILE), text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Whether the log provably has every command that has produced an event. */
+    public boolean isComplete() {
+        return isComplete;
     }
 
     public boolean isSet() {

@@ -50,6 +50,9 @@ public final class ExchangeService implements BackgroundSnapshotService {
      */
     public static final int APP_VERSION_AFTER_RESTORE = SemanticVersion.compose(1, 0, 1);
 
+    /** As {@link #APP_VERSION_AFTER_RESTORE}, for a log that may lack acknowledged commands. */
+    public static final int APP_VERSION_AFTER_LOSS = SemanticVersion.compose(1, 0, 2);
+
     private static final Logger LOGGER = LoggerFactory.getLogger(ExchangeService.class);
     private static final long FACTS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SNAPSHOT_OVERLAP_NS = TimeUnit.SECONDS.toNanos(1);
@@ -65,6 +68,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
     private ExchangeStateMachine machine;
     private JournalWriter journal;
     private long executedPosition;
+    private long executedSequence;
     private long reportedTimestampNs;
     private ProgressReporter progress;
     private Egress egress;
@@ -292,6 +296,8 @@ public final class ExchangeService implements BackgroundSnapshotService {
             ctx.terms().onNewTerm(leadershipTermId, termBaseLogPosition, machine.lastSequence(), machine.time());
             if (appVersion == APP_VERSION_AFTER_RESTORE) {
                 machine.onRestored(timestamp);
+            } else if (appVersion == APP_VERSION_AFTER_LOSS) {
+                machine.onRestoredWithLoss(timestamp);
             }
             machine.onNewTerm(timestamp);
             ctx.positions().onTermExecuted(leadershipTermId);
@@ -349,6 +355,10 @@ public final class ExchangeService implements BackgroundSnapshotService {
         progress.onEntryEnd();
         executedPosition = cluster.logPosition();
         ctx.positions().onExecuted(executedPosition);
+        if (machine.lastSequence() != executedSequence) {
+            executedSequence = machine.lastSequence();
+            ctx.positions().onEvents();
+        }
         // A report reads the clock, which would cost too much for every entry. Older leaders' timestamps can go back.
         if (Math.abs(cluster.time() - reportedTimestampNs) >= TIME_REPORT_INTERVAL_NS) {
             reportedTimestampNs = cluster.time();

@@ -85,6 +85,11 @@ public final class FirstSite {
         }
     }
 
+    /** Whether every node of the first site has responded. */
+    boolean isWhole() {
+        return !nodes.isEmpty() && nodes.stream().allMatch(node -> node.join().isPresent());
+    }
+
     /** Returns the first site's commit position, if a leader has responded. */
     OptionalLong commitPosition() {
         return nodes.stream()

@@ -27,6 +27,9 @@ public final class Promotion {
     /** The start-up timeout, which allows for replaying the log from the last snapshot. */
     private static final long START_NS = TimeUnit.MINUTES.toNanos(10);
 
+    /** The time in which the first site's nodes restart and report, in addition to the wait for their leases. */
+    private static final long PROOF_NS = TimeUnit.SECONDS.toNanos(15);
+
     private static final long POLL_MS = 100;
 
     private final SiteSurvey site;
@@ -35,6 +38,7 @@ public final class Promotion {
     private final Consumer<String> progress;
     private final JsonClient commands = new JsonClient(COMMAND_TIMEOUT);
     private int nodes;
+    private boolean isComplete;
 
     /**
      * Prepares a promotion without changing anything.
@@ -51,9 +55,32 @@ public final class Promotion {
         nodes = site.nodes();
     }
 
+    /**
+     * Waits for the proof that the copies lack no event, without which the nodes cancel all open orders. Only nodes
+     * that the revocation itself has stopped give that proof: a power cut can reset the positions that they report.
+     *
+     * @param first the state of the first site just before it was fenced.
+     */
+    public void awaitProofOfNoLoss(final FirstSite first) throws IOException, InterruptedException {
+        if (site.isBegun() || !first.isWhole()) {
+            return;
+        }
+        final long deadlineNs = System.nanoTime() + PROOF_NS;
+        do {
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            isComplete = site.health(site.standbys).stream().allMatch(StandbyHealth::hasAllEvents);
+        } while (!isComplete && System.nanoTime() - deadlineNs < 0);
+    }
+
     /** Starts the nodes, and returns once they have executed the first site's log and elected a leader. */
     public TakeOver startNodes() throws IOException, InterruptedException {
         final TakeOver begun = site.begun();
+        if (begun == null) {
+            progress.accept(
+                    isComplete
+                            ? "The first site has lost no event, so open orders stay."
+                            : "Cancels or fills may be lost, so all open orders are cancelled.");
+        }
         final Map<MemberEndpoints, Standby.CopyEnd> ends = new HashMap<>();
         for (final MemberEndpoints member : site.standbys) {
             final JsonNode end = commands.post(member.status(), Standby.STOP, secret, new byte[0]);
@@ -101,7 +128,8 @@ public final class Promotion {
 
     private void release(final MemberEndpoints member, final Standby.CopyEnd chosen) throws IOException {
         final TakeOver planned = new TakeOver(chosen.term(), chosen.position(), TakeOver.UNKNOWN, 0, lastGrantMs);
-        commands.post(member.status(), Standby.RELEASE, secret, new ObjectMapper().writeValueAsBytes(planned));
+        final String path = Standby.RELEASE + (isComplete ? "?" + Standby.COMPLETE + "=true" : "");
+        commands.post(member.status(), path, secret, new ObjectMapper().writeValueAsBytes(planned));
         nodes++;
     }
 }

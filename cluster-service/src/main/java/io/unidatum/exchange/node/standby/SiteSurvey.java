@@ -51,8 +51,8 @@ public final class SiteSurvey {
             }
         }
         if (!tooOld.isEmpty()) {
-            throw new IOException("the standbys of members " + tooOld + " run a build before 0.3.0, whose copies this"
-                    + " build cannot check. Upgrade them, or use 'exchange promote' of their own build");
+            throw new IOException("the standbys of members " + tooOld + " run a build before 0.7.0, which would let"
+                    + " cancelled orders trade. Upgrade them, or use 'exchange promote' of their own build");
         }
         if (begun == null && copies <= members.size() / 2) {
             throw new IOException("only " + copies + " of the " + members.size()

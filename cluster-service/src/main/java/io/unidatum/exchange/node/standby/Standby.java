@@ -47,6 +47,9 @@ public final class Standby implements AutoCloseable {
     static final String STOP = "/internal/standby/stop";
     static final String RELEASE = "/internal/standby/release";
 
+    /** The parameter of {@link #RELEASE} which says that every standby has all events. */
+    static final String COMPLETE = "complete";
+
     private static final Logger LOGGER = LoggerFactory.getLogger(Standby.class);
     private static final long MAX_LAG_MS = 1_000;
     private static final Duration RETRY = Duration.ofMillis(300);
@@ -62,6 +65,7 @@ public final class Standby implements AutoCloseable {
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Metrics metrics = new Metrics("standby");
+    private final FinalPositions finalPositions;
     private DataFolder lock;
     private StandbyFolder folder;
     private LeaseGrantor leases;
@@ -91,6 +95,7 @@ public final class Standby implements AutoCloseable {
     private Standby(final ExchangeNodeContext ctx, final StandbyOptions options) {
         this.ctx = ctx;
         this.options = options;
+        finalPositions = new FinalPositions(options.firstSite.size());
     }
 
     /** Whether a promotion has released the folder, so that a node can start on it. */
@@ -139,6 +144,7 @@ public final class Standby implements AutoCloseable {
                 folder.lastSequence(),
                 lagMs,
                 folder.isLagKnown(),
+                hasAllEvents(),
                 hasRelay ? relay.lagMs() : null,
                 hasRelay ? relay.hasReplica() : null,
                 Objects.toString(files.damaged(), null),
@@ -187,6 +193,7 @@ public final class Standby implements AutoCloseable {
                         "How many of log copy, snapshot copy and file check fail",
                         StandbyHealth::failing);
         server = StatusServer.launch(own.host(), own.statusPort(), "standby", this::health, metrics)
+                .serve(FinalPositions.PATH, finalPositions::accept)
                 .command(STOP, options.secret, request -> JsonResponse.ok(copyEnd()))
                 .command(RELEASE, options.secret, this::release);
         leases.serveAt(server, options.secret);
@@ -254,6 +261,10 @@ public final class Standby implements AutoCloseable {
         problems.remove(what);
     }
 
+    private boolean hasAllEvents() {
+        return folder.isLagKnown() && finalPositions.areWithin(folder.committed());
+    }
+
     private boolean isStopped() {
         return stop.getCount() == 0;
     }
@@ -291,7 +302,7 @@ public final class Standby implements AutoCloseable {
         stopFollowing();
         if (Files.exists(ctx.dataDir.resolve(TakeOver.STANDBY_FILE))) {
             archive.close();
-            folder.release(planned, ctx.archiveDir());
+            folder.release(planned, ctx.archiveDir(), request.text(COMPLETE) != null && hasAllEvents());
             LOGGER.info("released: term={} logPosition={}", planned.term(), planned.logPosition());
             released.completeOnTimeout(null, RESPONSE_DELAY_MS, TimeUnit.MILLISECONDS);
         }

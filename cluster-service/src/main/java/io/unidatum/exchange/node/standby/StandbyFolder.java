@@ -149,12 +149,13 @@ final class StandbyFolder {
     }
 
     /** Converts this to a node's folder. An incomplete copy is deleted, so that the node copies from its peers. */
-    synchronized void release(final TakeOver takeOver, final Path archiveDir) throws IOException {
+    synchronized void release(final TakeOver takeOver, final Path archiveDir, final boolean isComplete)
+            throws IOException {
         if (!hasCopy()) {
             IoUtil.delete(archiveDir.toFile(), false);
             IoUtil.delete(clusterDir.toFile(), false);
         }
-        RestoreMark.write(marker.getParent(), takeOver.logPosition());
+        RestoreMark.write(marker.getParent(), takeOver.logPosition(), isComplete);
         takeOver.write(marker.getParent());
         Files.delete(marker);
         DurableFiles.flush(marker.getParent());

@@ -11,6 +11,8 @@ import io.unidatum.exchange.runtime.site.GrantorHealth;
  * @param following whether it is copying from a leader of the first site.
  * @param lagMs the time since its copy of the log was last complete.
  * @param lagKnown whether the copy is known to have been complete once; null for a build before 0.3.0.
+ * @param hasAllEvents whether the first site has stopped for good, and the copy provably lacks none of its events; null
+ *     for a build before 0.7.0.
  * @param postgresLagMs null unless it relays to a PostgreSQL replica.
  * @param hasReplica null without a relay.
  * @param failing the number of background tasks that are failing.
@@ -27,6 +29,7 @@ public record StandbyHealth(
         long lastSequence,
         long lagMs,
         Boolean lagKnown,
+        Boolean hasAllEvents,
         Long postgresLagMs,
         Boolean hasReplica,
         String damagedFile,
@@ -40,7 +43,7 @@ public record StandbyHealth(
 
     /** Whether the standby is too old to report all that a take-over is checked with. */
     boolean isTooOld() {
-        return isStandby() && lagKnown == null;
+        return isStandby() && hasAllEvents == null;
     }
 
     boolean hasKnownLag() {

@@ -2,7 +2,6 @@ package io.unidatum.exchange.audit.reconciliation;
 
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.ledger.fence.Database;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.network.NetworkSettings;
 import java.sql.SQLException;
@@ -70,8 +69,7 @@ public final class Reconciler {
             new NetworkCheck(networks, scope, RETRY_DELAY).run(run);
             report.attempt(() -> UncomparedNetworks.report(scope, networks, report));
             report.attempt(() -> ClosedAccountFunds.note(scope, report));
-            scope.reading().transact(WithdrawalPauses::open).forEach(pause -> report.note(pause.text()));
-            scope.reading().transact(PaymentHolds::current).ifPresent(cause -> report.note(cause.text()));
+            scope.reading().transact(WithdrawalPauses::reasons).forEach(report::note);
             return report.end("");
         } catch (final SQLException ex) {
             return report.end(FailureText.describe(ex));

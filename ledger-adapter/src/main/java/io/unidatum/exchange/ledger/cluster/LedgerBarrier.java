@@ -5,7 +5,6 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 public record LedgerBarrier(CommandGateway cluster, Database database, long timeoutMs) {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerBarrier.class);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Blocks until the ledger has caught up. Returns false if that cannot be established within the timeout. */
     public boolean await() {
@@ -28,13 +26,9 @@ public record LedgerBarrier(CommandGateway cluster, Database database, long time
         final long deadlineNs = System.nanoTime() + timeoutNs;
         try {
             final long end = cluster.journalEnd(timeoutNs);
-            while (database.unfenced().transact(connection -> LedgerProgress.request(connection, end)) < end) {
-                if (System.nanoTime() - deadlineNs > 0 || Thread.currentThread().isInterrupted()) {
-                    return false;
-                }
-                LockSupport.parkNanos(POLL_NS);
-            }
-            return true;
+            final LedgerProgress.Request request =
+                    () -> database.unfenced().transact(connection -> LedgerProgress.request(connection, end));
+            return LedgerProgress.await(request, end, deadlineNs - System.nanoTime()) >= end;
         } catch (final CommandFailedException | IllegalStateException | SQLException ex) {
             // The ledger's own health reports a cluster or a database that does not respond.
             LOGGER.debug("event=journal_end_unknown reason=\"{}\"", ex.getMessage());

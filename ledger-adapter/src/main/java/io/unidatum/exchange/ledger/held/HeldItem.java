@@ -21,7 +21,7 @@ public record HeldItem(Kind kind, String id, String network, Long account, Strin
         WITHDRAWAL,
         /** Transactions that the nodes reported incompletely or inconsistently, and that may be deposits. */
         BLOCK,
-        /** All withdrawals of an asset. */
+        /** All withdrawals of an asset or, without an asset, of the whole exchange. */
         PAUSE;
 
         public String text() {
@@ -60,5 +60,9 @@ public record HeldItem(Kind kind, String id, String network, Long account, Strin
 
     public static HeldItem pause(final long id, final String asset) {
         return new HeldItem(Kind.PAUSE, Long.toString(id), null, null, asset, null);
+    }
+
+    static HeldItem pauseOfAll(final String id) {
+        return new HeldItem(Kind.PAUSE, id, null, null, null, null);
     }
 }

@@ -20,8 +20,8 @@ public final class WithdrawalPauses {
     public static final String REASON = "withdrawals of this asset are paused";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(WithdrawalPauses.class);
-    private static final String OPEN =
-            "SELECT pause_id, asset, shortfall, account_id FROM withdrawal_pauses_open ORDER BY asset";
+    private static final String REASONS =
+            "SELECT detail FROM held_items_open WHERE kind = 'pause' ORDER BY asset NULLS FIRST, held_id";
     private static final String PAUSE = """
             INSERT INTO withdrawal_pauses (asset, shortfall, account_id)
             SELECT * FROM (SELECT ?::text AS asset, ceil(?::numeric) AS shortfall, ?::bigint AS account_id) found
@@ -41,9 +41,9 @@ public final class WithdrawalPauses {
      * @param shortfall the missing amount, in units of 10<sup>-8</sup>.
      * @param account the account whose balance is negative; null if the chains lack the amount.
      */
-    public record Pause(long id, String asset, BigDecimal shortfall, Long account) {
+    private record Pause(long id, String asset, BigDecimal shortfall, Long account) {
         /** Returns a description for operators. */
-        public String text() {
+        String text() {
             return "withdrawals of " + asset + " are paused: "
                     + (account == null
                             ? "reconciliation found a shortfall of "
@@ -55,11 +55,12 @@ public final class WithdrawalPauses {
         }
     }
 
-    public static List<Pause> open(final Connection connection) throws SQLException {
-        return Sql.list(connection, OPEN, WithdrawalPauses::read);
+    /** Describes each pause that is in force, for operators. */
+    public static List<String> reasons(final Connection connection) throws SQLException {
+        return Sql.list(connection, REASONS, row -> row.getString(1));
     }
 
-    /** Returns the names of the paused assets. During a {@linkplain PaymentHolds hold}, these are all assets. */
+    /** Returns the names of the paused assets. During a {@link RecoveryPause}, these are all assets. */
     public static Set<String> assets(final Connection connection) throws SQLException {
         return Set.copyOf(Sql.list(connection, "SELECT asset FROM paused_assets", row -> row.getString(1)));
     }

@@ -13,6 +13,7 @@ import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
@@ -34,7 +35,7 @@ class SingleNodeBackupTest {
     final LoggedErrors errors = new LoggedErrors();
 
     @Test
-    void shouldRestoreAnOpenOrderOntoAnEmptyFolder(@TempDir final Path directory) {
+    void shouldRestoreOntoAnEmptyFolderAndCancelOnlyTheOrdersOfTheBackup(@TempDir final Path directory) {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
             cluster.bootstrap(1);
             final long orderId;
@@ -55,8 +56,19 @@ class SingleNodeBackupTest {
             cluster.startAll();
 
             cluster.awaitLeader();
+            final long laterId;
             try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
-                accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT, orderId));
+                assertThat(gateway.send(TestCommands.cancelOrder(FIRST_ACCOUNT, orderId))
+                                .reason())
+                        .isEqualTo(RejectReason.UNKNOWN_ORDER);
+                laterId = accept(gateway, TestCommands.limitOrder(FIRST_ACCOUNT, DEC_USD, Side.SELL, 100 * ONE, ONE))
+                        .orderId();
+            }
+            cluster.stopAll();
+            cluster.startAll();
+            cluster.awaitLeader();
+            try (TestSession gateway = cluster.connect(cluster.gatewayKey())) {
+                accept(gateway, TestCommands.cancelOrder(FIRST_ACCOUNT, laterId));
             }
             cluster.awaitSameJournals();
             assertThat(cluster.journal(0)).startsWith(kept.toArray(TestJournal.Frame[]::new));

@@ -10,6 +10,7 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.drills.exchange.ArchivingPostgres;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
+import io.unidatum.exchange.drills.exchange.Pauses;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.load.FundsRequests;
 import io.unidatum.exchange.driver.RestDriver;
@@ -32,6 +33,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,7 @@ class RestoreOfEverythingTest {
     private Registered resetter;
     private ApiKey keptKey;
     private ApiKey revokedKey;
+    private String staleOrder;
     private String paid;
     private String failed;
     private String unpaid;
@@ -141,6 +144,7 @@ class RestoreOfEverythingTest {
         failed = withdraw(ANN, "EUR", "200", "DE35370400440532013002");
         unpaid = withdraw(ANN, "EUR", "300", "DE08370400440532013003");
         cancelled = withdraw(ANN, "EUR", "10", "DE89370400440532013000");
+        staleOrder = sell();
         unchanged = new Registered(exchange, "unchanged@example.org", OLD_PASSWORD);
         resetter = new Registered(exchange, "resetter@example.org", OLD_PASSWORD);
         keptKey = unchanged.createKey();
@@ -227,10 +231,13 @@ class RestoreOfEverythingTest {
     }
 
     private void assertRecovered() throws Exception {
-        final long inTheGap = ledger.number("SELECT max(sequence) FROM payment_holds WHERE cause = 'restore'");
+        final long inTheGap =
+                ledger.number("SELECT last_sequence FROM orders WHERE order_id = " + staleOrder) - 1_000_000;
         assertThat(exchange.run(1, "journal", "verify", "--member=0", "--until=" + inTheGap))
                 .contains("nothing is verified at sequence");
-        assertThat(exchange.run(1, "status")).contains("all payments are held");
+        assertThat(exchange.run(1, "status")).contains("all withdrawals are paused");
+        assertThat(exchange.trader(ANN).get("/api/v1/orders/" + staleOrder).text("cancel_reason"))
+                .isEqualTo("recovery");
         assertThat(works(keptKey)).isTrue();
         assertThat(works(revokedKey)).isFalse();
         assertThat(unchanged.isLoggedIn()).isTrue();
@@ -278,7 +285,13 @@ class RestoreOfEverythingTest {
         exchange.run(0, "settlement", "adopt");
         assertThat(decoinBalance(LATER_DEC_PAYEE)).isZero();
 
-        assertThat(admin("resume all")).contains("Payments are no longer held");
+        admin("resume all");
+        assertThat(payable()).isEmpty();
+        final String newOrder = sell();
+        assertThat(Pauses.release(exchange, "compared with the bank")).isOne();
+        assertThat(exchange.run(0, "settlement", "adopt")).doesNotContain("Nothing is paid until");
+        assertThat(exchange.trader(ANN).get("/api/v1/orders/" + newOrder).text("status"))
+                .isEqualTo("new");
 
         assertThat(payable()).containsExactly(unpaid);
         assertThat(admin("withdrawals")).contains("do not pay withdrawal " + cancelled + ": it has been cancelled");
@@ -317,6 +330,19 @@ class RestoreOfEverythingTest {
         final RestResponse response = exchange.trader(account).post("/api/v1/account/withdrawals", body, address);
         assertThat(response.isOk()).as(response.error()).isTrue();
         return response.text("withdrawal_id");
+    }
+
+    private String sell() {
+        final ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.put("symbol", "DEC/USD")
+                .put("side", "sell")
+                .put("type", "limit")
+                .put("quantity", "1")
+                .put("price", "100");
+        final RestResponse response = exchange.trader(ANN)
+                .post("/api/v1/orders", body, UUID.randomUUID().toString());
+        assertThat(response.isOk()).as(response.error()).isTrue();
+        return response.text("order_id");
     }
 
     private boolean works(final ApiKey key) {

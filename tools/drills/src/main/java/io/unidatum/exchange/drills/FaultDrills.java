@@ -90,12 +90,17 @@ public final class FaultDrills implements TaskCatalogue {
         drills.add(drill(
                 "site-loss",
                 "the whole first site is killed, and a second one takes over",
-                name -> SiteDrill.run(name, false),
+                name -> SiteDrill.run(name, SiteDrill.Fate.DESTROYED),
+                DrillSettings.lines()));
+        drills.add(drill(
+                "site-move",
+                "the markets are halted, and a second site takes over with the open orders",
+                name -> SiteDrill.run(name, SiteDrill.Fate.HALTED),
                 DrillSettings.lines()));
         drills.add(drill(
                 "site-cut-off",
                 "the first site reaches neither the second nor the witness, and must stop before that takes over",
-                name -> SiteDrill.run(name, true),
+                name -> SiteDrill.run(name, SiteDrill.Fate.CUT_OFF),
                 DrillSettings.lines()));
         drills.add(drill(
                 "retries",

@@ -11,6 +11,7 @@ import io.unidatum.exchange.drills.judge.ChainJudge;
 import io.unidatum.exchange.drills.judge.FundsJudge;
 import io.unidatum.exchange.drills.judge.JournalDump;
 import io.unidatum.exchange.drills.judge.LostTimeJudge;
+import io.unidatum.exchange.drills.judge.RecoveryJudge;
 import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.FundsLoad;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * Destroys or isolates the first site under load and promotes the second. Checks that the reported data loss is
+ * Destroys, isolates or halts the first site under load and promotes the second. Checks that the reported data loss is
  * accurate, that the first site stops, and that nothing is credited or paid twice. Not thread safe.
  */
 final class SiteDrill implements AutoCloseable {
@@ -50,7 +51,15 @@ final class SiteDrill implements AutoCloseable {
     private static final Pattern STATEMENT =
             Pattern.compile("from sequence (\\d+)\\. Orders that were acknowledged after (\\S+) may be missing");
 
-    private final boolean isCutOff;
+    /** What happens to the first site. */
+    enum Fate {
+        DESTROYED,
+        CUT_OFF,
+        /** Its markets are halted for a planned move. */
+        HALTED
+    }
+
+    private final Fate fate;
     private final Map<String, Long> figures = new LinkedHashMap<>();
     private RunningExchange first;
     private SecondSite site;
@@ -61,12 +70,12 @@ final class SiteDrill implements AutoCloseable {
     private long faultMs;
     private int rate;
 
-    private SiteDrill(final boolean isCutOff) {
-        this.isCutOff = isCutOff;
+    private SiteDrill(final Fate fate) {
+        this.fate = fate;
     }
 
-    static int run(final String name, final boolean isCutOff) throws Exception {
-        final SiteDrill drill = new SiteDrill(isCutOff);
+    static int run(final String name, final Fate fate) throws Exception {
+        final SiteDrill drill = new SiteDrill(fate);
         return new DrillRun(name, Map.of("SNAPSHOT_INTERVAL_S", "20", "RECONCILE_INTERVAL_S", "0"))
                 .prepare(drill::prepare)
                 .play((targets, folder, console) -> {
@@ -100,16 +109,28 @@ final class SiteDrill implements AutoCloseable {
         figures.put("trading_after", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
         Files.writeString(folder.resolve("promote.txt"), output);
         output.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
-        final List<String> beside = isCutOff ? reconnectFirst() : List.of();
+        final Matcher statement = STATEMENT.matcher(output);
+        if (!statement.find()) {
+            throw new IllegalStateException("promote does not say what may be missing: " + output);
+        }
+        final long sequence = Long.parseLong(statement.group(1));
+        final RecoveryJudge recovery = new RecoveryJudge(second, sequence);
+        final List<String> beside = fate == Fate.CUT_OFF ? reconnectFirst() : List.of();
 
         final LoadSettings after = DrillSettings.load("after", seed).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
         try (DrillSession session = new DrillSession(second, after, folder, console)) {
             session.withCustody();
             session.verdict().check("promote --check revokes no lease", notGrantingAfterCheck);
-            if (isCutOff) {
+            if (fate == Fate.HALTED) {
+                recovery.judgeMove(session.verdict());
+            } else {
+                recovery.judgeLoss(session.verdict());
+            }
+            if (fate == Fate.CUT_OFF) {
                 session.verdict().check("the first site stays down when it reaches a reinstalled witness", beside);
             }
-            judgeLoss(before, output, session);
+            judgeLoss(
+                    before, output, sequence, Instant.parse(statement.group(2)).toEpochMilli(), session);
             session.reach(DrillSettings.operations(rate) / 2);
             new FundsJudge(second, TIMEOUT).judgeAfter(funds, session.verdict());
             if (payments != null) {
@@ -150,10 +171,10 @@ final class SiteDrill implements AutoCloseable {
                 payments = new ChainLoad(first, first.ethereum().get(), PAYMENTS);
                 payments.send(PAYMENTS / 2);
             }
-            if (isCutOff) {
-                cutOff();
-            } else {
-                destroyFirstSite();
+            switch (fate) {
+                case DESTROYED -> destroyFirstSite();
+                case CUT_OFF -> cutOff();
+                case HALTED -> haltFirstSite();
             }
             load.stop();
             load.awaitResponses(TIMEOUT);
@@ -184,6 +205,12 @@ final class SiteDrill implements AutoCloseable {
         faultMs = System.currentTimeMillis();
         first.processes().killWithChildren(all, () -> {});
         console.line("kill -9 of the whole first site: " + String.join(", ", all));
+    }
+
+    private void haltFirstSite() {
+        funds.stop();
+        console.plain(first.run(0, "admin", "halt", "all", "--reason", "move"));
+        faultMs = System.currentTimeMillis();
     }
 
     /** Simulates a partition by killing the first site's peers, which it cannot distinguish from unreachable ones. */
@@ -236,19 +263,18 @@ final class SiteDrill implements AutoCloseable {
         return names;
     }
 
-    private void judgeLoss(final List<Operation> before, final String output, final DrillSession session)
+    private void judgeLoss(
+            final List<Operation> before,
+            final String output,
+            final long sequence,
+            final long statedMs,
+            final DrillSession session)
             throws IOException, SQLException {
-        final Matcher statement = STATEMENT.matcher(output);
-        if (!statement.find()) {
-            throw new IllegalStateException("promote does not say what may be missing: " + output);
-        }
-        final long sequence = Long.parseLong(statement.group(1));
-        final long statedMs = Instant.parse(statement.group(2)).toEpochMilli();
         final Verdict verdict = session.verdict();
         LostTimeJudge.judge(
                         before,
                         JournalDump.read(site.exchange(), sequence),
-                        isCutOff ? new LedgerQueries(first).sequence() : sequence,
+                        fate == Fate.CUT_OFF ? new LedgerQueries(first).sequence() : sequence,
                         output,
                         verdict)
                 .figures()
@@ -259,11 +285,13 @@ final class SiteDrill implements AutoCloseable {
                 .filter(operation -> operation.response().sequence() > sequence)
                 .toList();
         verdict.check("nothing is missing from before the moment that promote names", before(lost, statedMs));
-        if (isCutOff) {
+        if (fate == Fate.CUT_OFF) {
             final long endMs = faultMs + SiteLease.LENGTH.plusSeconds(1).toMillis();
             verdict.check(
                     "the first site acknowledged nothing after its lease",
                     describe(acknowledged.stream().filter(operation -> operation.sentAtMs() > endMs)));
+        } else if (fate == Fate.HALTED) {
+            verdict.check("nothing is missing", describe(lost.stream()));
         } else {
             verdict.check("at most the last second is missing", before(lost, faultMs - MAX_LOSS_MS));
         }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.judge.FundsJudge;
 import io.unidatum.exchange.drills.judge.JournalDump;
 import io.unidatum.exchange.drills.judge.LostTimeJudge;
+import io.unidatum.exchange.drills.judge.RecoveryJudge;
 import io.unidatum.exchange.drills.load.FundsLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
@@ -40,6 +41,7 @@ final class TotalLoss {
     private FundsLoad funds;
     private Path backup;
     private Journal restored;
+    private RecoveryJudge recovery;
     private long stored;
     private String list;
 
@@ -118,11 +120,12 @@ final class TotalLoss {
         console.line("everything runs again, PostgreSQL from its backup");
         awaitStop();
         console.plain(exchange.run(0, "settlement", "adopt"));
-        console.plain(exchange.run(0, "admin", "resume", "all"));
+        recovery = new RecoveryJudge(exchange, sequence);
     }
 
     /** Verifies the writes acknowledged before the loss, and adds the results to the session. */
     void judge(final DrillSession session) throws IOException {
+        recovery.judgeLoss(session.verdict());
         LostTimeJudge.judge(HistoryFile.read(history), restored, stored, list, session.verdict())
                 .figures()
                 .forEach((figure, writes) -> session.figure(figure, writes, "writes"));

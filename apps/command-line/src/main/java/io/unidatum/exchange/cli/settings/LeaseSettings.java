@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.node.ExchangeNodeContext;
+import io.unidatum.exchange.node.standby.FinalPositions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.EndpointList;
@@ -58,6 +59,13 @@ public final class LeaseSettings extends SettingGroup {
                 LeaseGrantor.epochOfNode(node.dataDir),
                 isEmpty ? node.memberId : LeaseHolder.NOT_EMPTY,
                 node.dataDir.resolve(REVOKED)));
+    }
+
+    /** If a takeover has revoked a node's lease, tells the standbys where the node's events end. Blocks. */
+    public void reportIfRevoked(final ExchangeNodeContext node) {
+        if (isSet() && Files.exists(node.dataDir.resolve(REVOKED))) {
+            FinalPositions.report(node, standbys.all());
+        }
     }
 
     private Optional<SiteLease> lease(final HolderSource holder) {

@@ -72,6 +72,7 @@ public class NodeCommand extends ClusterCommand implements ProcessCommand {
     @Override
     public Integer call() {
         final ExchangeNodeContext ctx = context();
+        site.reportIfRevoked(ctx);
         return Serving.until("node-" + ctx.memberId, data, () -> site.lease(ctx), serving -> {
             serving.requireUpgradeWindow(activeNodes(ctx));
             ctx.aeronDirectoryName = network.aeronDirectory(data, "node-" + ctx.memberId);

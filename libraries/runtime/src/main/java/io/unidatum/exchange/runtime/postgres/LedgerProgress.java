@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Lets a waiting reader request a commit from the ledger adapter, which otherwise delays it. Stateless. */
 public final class LedgerProgress {
@@ -19,7 +21,38 @@ public final class LedgerProgress {
 
     private static final int TIMEOUT_S = 3;
 
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private LedgerProgress() {}
+
+    /** One call of {@link #request}, in a transaction of its own. */
+    @FunctionalInterface
+    public interface Request {
+        long send() throws SQLException;
+    }
+
+    /** As {@link #await(Request, long, long)}, on a connection in auto-commit mode. */
+    public static long await(final Connection connection, final long sequence, final long timeoutNs)
+            throws SQLException {
+        return await(() -> request(connection, sequence), sequence, timeoutNs);
+    }
+
+    /**
+     * Repeats a request until the ledger has a sequence, the timeout has passed, or the thread is interrupted.
+     *
+     * @return the sequence that the ledger has reached.
+     */
+    public static long await(final Request request, final long sequence, final long timeoutNs) throws SQLException {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        long reached = request.send();
+        while (reached < sequence
+                && System.nanoTime() - deadlineNs < 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(POLL_NS);
+            reached = request.send();
+        }
+        return reached;
+    }
 
     /**
      * Asks the ledger adapter to commit as soon as it has read a sequence, unless the tables already include it. The

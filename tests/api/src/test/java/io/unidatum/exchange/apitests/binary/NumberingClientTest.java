@@ -66,7 +66,7 @@ class NumberingClientTest {
                 CutLine line = new CutLine(before.binaryPort());
                 BinaryTrader maker = new BinaryTrader(numbering(), line.port())) {
             await().until(maker.client()::isNumbering);
-            final long kept = maker.call(order()).orderId();
+            final long earlier = maker.call(order()).orderId();
             line.cut();
             before.close();
             backUpAndRestore(folder);
@@ -74,10 +74,11 @@ class NumberingClientTest {
             line.redirect(gateway().binaryPort());
             maker.loggedOn();
             final List<CompletableFuture<Result>> outcomes =
-                    List.of(maker.submit(order()), maker.submit(BinaryTrader.cancel(kept)));
+                    List.of(maker.submit(order()), maker.submit(BinaryTrader.cancel(earlier)));
 
-            assertThat(outcomes.stream().map(outcome -> outcome.join().status()))
-                    .containsExactly(OrderStatus.NEW, OrderStatus.CANCELLED);
+            assertThat(outcomes.stream().map(outcome -> outcome.join().reason()))
+                    .as("both are executed, and the restore has cancelled the earlier order")
+                    .containsExactly(RejectReason.NONE, RejectReason.UNKNOWN_ORDER);
             assertThat(outcomes.get(0).join().lastSequence())
                     .isLessThan(outcomes.get(1).join().lastSequence());
             await().until(maker.client()::isNumbering);

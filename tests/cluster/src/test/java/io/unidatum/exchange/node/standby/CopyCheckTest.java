@@ -29,6 +29,7 @@ class CopyCheckTest {
     private void check(final long replicaLagMs) throws IOException, InterruptedException {
         final String template = """
                 {"status": "UP", "role": "%s", "hasCopy": true, "following": true, "lagKnown": true, "lagMs": 5,
+                 "hasAllEvents": false,
                  "hasReplica": true, "postgresLagMs": %d, "leases": "GRANTING", "lastGrantMs": %d}""";
         final String json = template.formatted(Standby.ROLE, replicaLagMs, System.currentTimeMillis());
         final StandbyHealth health = HealthJson.read(new ObjectMapper().readTree(json), StandbyHealth.class);

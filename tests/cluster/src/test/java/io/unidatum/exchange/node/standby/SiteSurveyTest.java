@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SiteSurveyTest {
-    private record Copy(HealthStatus status, String role, boolean hasCopy, Boolean lagKnown)
+    private record Copy(HealthStatus status, String role, boolean hasCopy, Boolean hasAllEvents)
             implements ComponentHealth {}
 
     @Test
@@ -40,7 +40,7 @@ class SiteSurveyTest {
         try (StatusServer standby = StatusServer.launch(
                 "127.0.0.1", 0, "standby", () -> new Copy(HealthStatus.UP, Standby.ROLE, true, null))) {
             assertThatThrownBy(() -> new SiteSurvey(List.of(memberAt(standby)), line -> {}))
-                    .hasMessageContainingAll("members [0]", "before 0.3.0");
+                    .hasMessageContainingAll("members [0]", "before 0.7.0");
         }
     }
 

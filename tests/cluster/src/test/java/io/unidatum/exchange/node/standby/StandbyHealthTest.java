@@ -33,6 +33,7 @@ class StandbyHealthTest {
                         0,
                         5,
                         null,
+                        null,
                         7L,
                         null,
                         null,

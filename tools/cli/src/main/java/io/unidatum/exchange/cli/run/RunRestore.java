@@ -121,7 +121,8 @@ final class RunRestore {
             throw new UserError(record + " cannot be written: " + ex);
         }
         console.line("Restored from " + backup + ". What is lost is listed in " + record);
-        console.line("Markets are halted and nothing is paid until you run 'exchange admin resume all'.");
+        console.line("All open orders are cancelled. Markets are halted until 'exchange admin resume all'.");
+        console.line("Nothing is paid until two operators release the pause: see 'exchange admin held list'.");
     }
 
     private void check() throws InterruptedException {

@@ -2,9 +2,8 @@ package io.unidatum.exchange.drills.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
-import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.drills.exchange.Pauses;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,11 +63,6 @@ final class SettlementCases {
     }
 
     private static void resumeWithdrawals(final AlarmTestExchange target) throws SQLException {
-        final RunningExchange exchange = target.exchange();
-        final String item =
-                new LedgerQueries(exchange).text("SELECT held_id FROM held_items_open WHERE kind = 'pause'");
-        for (final String operator : List.of("ann", "ben")) {
-            exchange.run(Map.of("SUDO_USER", operator), 0, "admin", "held", "release", item, "--reason", "funded");
-        }
+        Pauses.release(target.exchange(), "funded");
     }
 }

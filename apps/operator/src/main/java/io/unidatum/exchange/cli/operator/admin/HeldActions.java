@@ -122,7 +122,7 @@ final class HeldActions implements Runnable, UsesRunningSettings {
 
     @Command(
             name = "release",
-            description = "Credits what the chain backs of a deposit, pays a withdrawal, or resumes an asset.")
+            description = "Credits what the chain backs of a deposit, pays a withdrawal, or ends a pause.")
     static final class Release extends Decision {
         @Override
         State decision() {
@@ -135,7 +135,7 @@ final class HeldActions implements Runnable, UsesRunningSettings {
                 case DEPOSIT -> "It is credited as far as the chain backs it and it can be moved, or else held again";
                 case WITHDRAWAL -> "Its payment is attempted";
                 case BLOCK -> "It is read again";
-                case PAUSE -> "Withdrawals of the asset resume";
+                case PAUSE -> "The paused withdrawals resume";
             };
         }
     }

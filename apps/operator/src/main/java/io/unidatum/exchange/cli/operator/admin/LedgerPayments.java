@@ -16,12 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Finds the deposits in the ledger that a payment may repeat. Ids are in hex. Not thread safe. */
 record LedgerPayments(Connection connection) {
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final String BOOKED = """
             SELECT asked.id, d.account_id, d.asset_id, d.amount, d.credited_at::date, i.paid_on, i.label
@@ -86,14 +84,9 @@ record LedgerPayments(Connection connection) {
      * reached. Rejects the action if the ledger does not catch up in time.
      */
     long await(final long sequence) throws SQLException {
-        final long deadlineNs = System.nanoTime() + CATCH_UP_NS;
-        long reached = LedgerProgress.request(connection, sequence);
-        while (reached < sequence) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw Rejects.error(RejectReason.DEPOSIT_NOT_CHECKED);
-            }
-            LockSupport.parkNanos(POLL_NS);
-            reached = LedgerProgress.request(connection, sequence);
+        final long reached = LedgerProgress.await(connection, sequence, CATCH_UP_NS);
+        if (reached < sequence) {
+            throw Rejects.error(RejectReason.DEPOSIT_NOT_CHECKED);
         }
         return reached;
     }

@@ -84,11 +84,9 @@ public final class Payability {
                 .max()
                 .orElseThrow();
         deadlineNs = System.nanoTime() + CATCH_UP_NS;
-        while (LedgerProgress.request(connection, sequence) < sequence) {
-            if (!tryPause()) {
-                doubt = PaymentObstacle.LEDGER_BEHIND;
-                return Map.of();
-            }
+        if (LedgerProgress.await(connection, sequence, CATCH_UP_NS) < sequence) {
+            doubt = PaymentObstacle.LEDGER_BEHIND;
+            return Map.of();
         }
         Map<Long, WithdrawalStanding> found = read(connection, withdrawals);
         // The ledger adapter needs a moment to pass on a withdrawal whose last obstacle has just gone.

@@ -167,8 +167,9 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
             return true;
         }
 
-        final long lastGrantMs = fencing.execute();
-        return open(new Promotion(site, shared, lastGrantMs, this::report).startNodes(), database, keys, first);
+        final Promotion promotion = new Promotion(site, shared, fencing.execute(), this::report);
+        promotion.awaitProofOfNoLoss(other);
+        return open(promotion.startNodes(), database, keys, first);
     }
 
     private void checkDatabase(
@@ -215,7 +216,7 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
             final CompletableFuture<Void> revoked = new CompletableFuture<>();
             final CompletableFuture<Boolean> adopted = first.thenApplyAsync(
                     old -> adopt(new RecoveryRun(client, ownKey, database, old, decoin.isOn(), out())
-                            .ofTakeOver(() -> revoked.complete(null))));
+                            .ofTakeOver(takeOver.sequence(), () -> revoked.complete(null))));
             CompletableFuture.anyOf(revoked, adopted).join();
             if (!revoked.isDone()) {
                 report("The gateways stay closed, because revoked keys might work again: promote again.");

@@ -10,7 +10,7 @@ import io.unidatum.exchange.cli.operator.recovery.ReplacedDatabase;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.custody.WithdrawalClaims;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.PrintWriter;
@@ -34,7 +34,6 @@ final class RecoveryRun {
     private static final String LOCK = "SET lock_timeout = '10min'; SELECT pg_advisory_lock(x'41444f5054'::bigint)";
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long CHAIN_POLL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final OperatorClient client;
@@ -44,6 +43,7 @@ final class RecoveryRun {
     private final AdoptionRun adoption;
     private final PrintWriter out;
     private boolean isTakeOver;
+    private long takeOverSequence;
     private Runnable onPermissionsRevoked = () -> {};
 
     /**
@@ -68,11 +68,13 @@ final class RecoveryRun {
     }
 
     /**
-     * Makes this the recovery of a takeover, whose hold on payments ends as soon as everything is repaired.
+     * Makes this the recovery of a takeover.
      *
+     * @param sequence the last sequence of the first site.
      * @param task run once the gateways can open without accepting a revoked key.
      */
-    RecoveryRun ofTakeOver(final Runnable task) {
+    RecoveryRun ofTakeOver(final long sequence, final Runnable task) {
+        takeOverSequence = sequence;
         isTakeOver = true;
         onPermissionsRevoked = task;
         return this;
@@ -125,16 +127,16 @@ final class RecoveryRun {
             final List<Repair> left = new ArrayList<>(new LostGrants(ledger, changes).list());
             left.addAll(sender.left());
             left.addAll(ofLogins);
-            if (replaced.isEmpty()) {
-                left.addAll(leftWithoutTheOldDatabase(ledger));
+            if (replaced.isEmpty() && RecoveryPause.TAKE_OVER.since(connection).isPresent()) {
+                left.addAll(ledger.doubtfulWithdrawals());
             }
             final boolean isRepaired = isAdopted && left.isEmpty();
             if (!dryRun) {
-                updateHold(ledger, replaced, isRepaired);
+                recordReport(ledger, replaced, isRepaired);
             }
-            PaymentHolds.current(connection)
-                    .ifPresent(cause -> out.println("Nothing is paid until 'exchange admin resume all'"
-                            + (cause == PaymentHolds.Cause.RESTORE ? "." : ", or until adopt finds nothing left.")));
+            if (RecoveryPause.isInForce(connection)) {
+                out.println("Nothing is paid until two operators release the pause: see 'exchange admin held list'.");
+            }
             print(left);
             return dryRun || isRepaired;
         }
@@ -147,7 +149,7 @@ final class RecoveryRun {
             awaitLedger(ledger);
         }
         if (isTakeOver) {
-            PaymentHolds.holdUntilRepaired(ledger.connection(), journalEnd());
+            RecoveryPause.beginTakeOver(ledger.connection(), takeOverSequence);
         }
         final List<ReplacedDatabase> open = new ArrayList<>();
         for (final ReplacedDatabase each : all) {
@@ -156,7 +158,7 @@ final class RecoveryRun {
             }
         }
         final boolean isRestored =
-                PaymentHolds.current(ledger.connection()).equals(Optional.of(PaymentHolds.Cause.RESTORE));
+                RecoveryPause.RESTORE.since(ledger.connection()).isPresent();
         if (isRestored && open.isEmpty() || isTakeOver && all.isEmpty()) {
             out.println(Echo.warning("the lost changes cannot be read. Revoked keys and old passwords may work again,"
                     + " blocked accounts may be active, and withdrawals that a bank or custodian has paid may be open:"
@@ -165,19 +167,6 @@ final class RecoveryRun {
             out.println(Echo.warning("the lost changes of log-ins cannot be read, so old passwords may work again"));
         }
         return open;
-    }
-
-    /** A hold must not end merely because this run cannot see the changes that are unrepaired. */
-    private static List<Repair> leftWithoutTheOldDatabase(final RestoredLedger ledger) throws SQLException {
-        if (PaymentHolds.current(ledger.connection()).orElse(null) != PaymentHolds.Cause.UNREPAIRED) {
-            return List.of();
-        }
-        final List<Repair> left = new ArrayList<>(ledger.doubtfulWithdrawals());
-        if (ledger.hasComparedSinceTheLastHold()) {
-            left.add(new Repair("An earlier run has left changes of a database that this one cannot read."
-                    + " After a takeover, promote again. 'exchange admin resume all' accepts their loss"));
-        }
-        return left;
     }
 
     private void alignCustomerKeys(final RestoredLedger ledger, final Revocations revocations, final boolean dryRun)
@@ -216,15 +205,11 @@ final class RecoveryRun {
         }
     }
 
-    private void updateHold(
+    private static void recordReport(
             final RestoredLedger ledger, final List<ReplacedDatabase> replaced, final boolean isRepaired)
             throws SQLException {
-        final Connection connection = ledger.connection();
-        final PaymentHolds.Cause cause = PaymentHolds.current(connection).orElse(null);
-        if (isRepaired && (cause == PaymentHolds.Cause.UNREPAIRED || cause == null && !replaced.isEmpty())) {
-            PaymentHolds.end(connection, journalEnd(), null);
-        } else if (!isRepaired && cause == null && !replaced.isEmpty()) {
-            PaymentHolds.holdUntilRepaired(connection, journalEnd());
+        if (!isRepaired && !replaced.isEmpty()) {
+            RecoveryPause.beginUnrepaired(ledger.connection());
         }
         for (final ReplacedDatabase each : replaced) {
             ledger.markReported(each);
@@ -244,21 +229,16 @@ final class RecoveryRun {
     /** Waits until the ledger has all events so far, for as long as it makes progress. */
     private void awaitLedger(final RestoredLedger ledger) throws SQLException {
         final long end = journalEnd();
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        long reached = -1;
-        while (true) {
-            final long now = ledger.isMigrated() ? LedgerProgress.request(ledger.connection(), end) : -1;
-            if (now >= end) {
-                return;
-            }
-            if (now > reached) {
-                reached = now;
-                deadlineNs = System.nanoTime() + PATIENCE_NS;
-            } else if (System.nanoTime() - deadlineNs > 0) {
+        final LedgerProgress.Request request =
+                () -> ledger.isMigrated() ? LedgerProgress.request(ledger.connection(), end) : -1;
+        long reached = request.send();
+        while (reached < end) {
+            final long before = reached;
+            reached = LedgerProgress.await(request, end, PATIENCE_NS);
+            if (reached <= before) {
                 throw new UserError("the ledger does not reach event " + end
                         + ": start a ledger adapter of this build, and see its /health");
             }
-            LockSupport.parkNanos(POLL_NS);
         }
     }
 

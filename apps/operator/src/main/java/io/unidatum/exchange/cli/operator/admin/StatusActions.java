@@ -1,26 +1,19 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
-import io.unidatum.exchange.cli.settings.PostgresSettings;
-import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -97,39 +90,15 @@ final class StatusActions {
             footer = {
                 "",
                 "After 'halt all', 'resume all' returns each instrument to its earlier status.",
-                "After a restore, 'resume all' also ends the hold on payments, for which it needs PostgreSQL."
+                "Paused withdrawals stay paused: see 'exchange admin held'."
             })
-    static final class Resume extends StatusAction implements UsesRunningSettings {
-        @Mixin
-        private PostgresSettings postgres;
-
+    static final class Resume extends StatusAction {
         @Parameters(paramLabel = "SYMBOL", description = "An instrument, or 'all'")
         private String symbol;
 
         @Override
         void run(final OperatorClient client) {
             set(client, symbol, InstrumentStatus.OPEN, 0);
-            if (symbol.equalsIgnoreCase(ALL)) {
-                out().flush();
-                resumePayments(client);
-            }
-        }
-
-        /** Trading can be resumed without PostgreSQL, so its absence is no error. */
-        private void resumePayments(final OperatorClient client) {
-            try (Connection connection =
-                    postgres.connections(data, "exchange-resume").getConnection()) {
-                if (new RestoredLedger(connection).isMigrated()) {
-                    final boolean wasHeld = PaymentHolds.current(connection).isPresent();
-                    PaymentHolds.end(connection, client.balances(0).sequence(), by());
-                    if (wasHeld) {
-                        out().println("Payments are no longer held");
-                    }
-                }
-            } catch (final SQLException | UserError ex) {
-                out().println(Echo.warning("if a restore has held the payments, they stay held, because PostgreSQL"
-                        + " cannot be used: " + ex.getMessage()));
-            }
         }
     }
 

@@ -22,10 +22,13 @@ public record RestoredLedger(Connection connection) {
 
     private static final int DIGITS_IN_REASON = 16;
     private static final Pattern DEBIT = Pattern.compile(PAID.formatted("\\d+") + ".*");
+    private static final String IS_MIGRATED = """
+            SELECT EXISTS (SELECT FROM pg_attribute
+              WHERE attrelid = to_regclass('replaced_databases') AND attname = 'is_accepted')""";
     private static final String IS_CLOSED = """
             SELECT EXISTS (SELECT FROM replaced_databases d WHERE logins_compared_at IS NULL AND ended_at > ?
-              OR ended_at = ? AND EXISTS (SELECT FROM payment_holds WHERE author IS NOT NULL
-                AND changed_at > d.reported_at))""";
+              OR ended_at = ? AND (is_accepted OR EXISTS (SELECT FROM held_items
+                WHERE kind = 'pause' AND asset IS NULL AND state = 'released' AND approved_at > d.reported_at)))""";
     /** Restored nodes may use a lost sequence again, but only at a later time. */
     private static final String LAST_COMMON =
             "SELECT coalesce(max(sequence), 0) FROM admin_audit WHERE sequence <= ? AND occurred_at <= ?";
@@ -50,15 +53,11 @@ public record RestoredLedger(Connection connection) {
 
     private static final String HAS_SUB_ACCOUNT =
             "SELECT EXISTS (SELECT FROM accounts WHERE account_id = ? AND master_account = ?)";
-    private static final String HAS_COMPARED = """
-            SELECT EXISTS (SELECT FROM replaced_databases
-              WHERE logins_compared_at > (SELECT coalesce(max(changed_at), '-infinity') FROM payment_holds
-                WHERE cause IS NULL))""";
 
     /** An asset is known to be paid outside the exchange once one of its withdrawals has been. */
     private static final String DOUBTFUL = """
             SELECT withdrawal_id, amount, name FROM withdrawals w JOIN assets USING (asset_id)
-            WHERE state = 1 AND requested_at < (SELECT changed_at FROM payment_hold)
+            WHERE state = 1 AND requested_at < (SELECT max(changed_at) FROM payment_hold)
               AND (beneficiary IS NOT NULL OR asset_id NOT IN (%s)
                 AND EXISTS (SELECT FROM withdrawals paid WHERE paid.asset_id = w.asset_id AND paid.state = 2))
             ORDER BY withdrawal_id""".formatted(ChangeQueries.CHAIN_ASSETS);
@@ -68,7 +67,7 @@ public record RestoredLedger(Connection connection) {
 
     /** Whether a ledger adapter has created the tables that a recovery needs. */
     public boolean isMigrated() throws SQLException {
-        return ChangeQueries.hasTable(connection, "lost_withdrawals");
+        return Sql.is(connection, IS_MIGRATED);
     }
 
     public boolean hasClaims() throws SQLException {
@@ -80,8 +79,8 @@ public record RestoredLedger(Connection connection) {
     }
 
     /**
-     * Whether a replaced database needs no further comparison. Either an earlier release has replaced it, or an
-     * operator has seen its report and resumed the exchange. Whatever was repaired by hand is thus not repaired again.
+     * Whether a replaced database needs no further comparison. Either an earlier release has replaced it, or the
+     * treasury has released the pause after its report. Whatever was repaired by hand is thus not repaired again.
      */
     public boolean isClosed(final ReplacedDatabase replaced) throws SQLException {
         return Sql.is(connection, IS_CLOSED, replaced.endedAt(), replaced.endedAt());
@@ -140,12 +139,7 @@ public record RestoredLedger(Connection connection) {
         return changes;
     }
 
-    /** Whether a replaced database was compared during the present hold, or just before it. */
-    public boolean hasComparedSinceTheLastHold() throws SQLException {
-        return Sql.is(connection, HAS_COMPARED);
-    }
-
-    /** Lists the withdrawals that a bank or custodian may have paid before the present hold began. */
+    /** Lists the withdrawals that a bank or custodian may have paid before the present pause began. */
     public List<Repair> doubtfulWithdrawals() throws SQLException {
         return Sql.list(
                 connection,

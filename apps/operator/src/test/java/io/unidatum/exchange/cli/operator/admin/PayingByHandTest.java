@@ -13,7 +13,8 @@ import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.fixtures.exchange.TestDatabase;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.fixtures.postgres.Treasury;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.runtime.postgres.PostgresServers;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -118,14 +119,15 @@ class PayingByHandTest {
     void shouldWarnWhilePaymentsAreHeld() throws SQLException {
         final long id = withdraw(1004, "accepted");
         try (Connection connection = ledger.getConnection()) {
-            PaymentHolds.holdUntilRepaired(connection, 1);
+            RecoveryPause.beginUnrepaired(connection);
             try {
+                admin("resume all");
                 assertThat(admin("withdrawals 1004").both())
                         .contains("do not pay withdrawal " + id + ": the asset is paused", "do not pay these assets");
                 assertThat(admin("end-withdrawal " + id + " --completed wire-3").out())
                         .contains("Warning: it was not payable: the asset is paused");
             } finally {
-                PaymentHolds.end(connection, 1, "ana");
+                Treasury.releasePauses(connection);
             }
         }
     }

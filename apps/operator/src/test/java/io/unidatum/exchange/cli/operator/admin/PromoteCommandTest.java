@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.fixtures.postgres.PreparedData;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.fixtures.postgres.Treasury;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.node.membership.TakeOver;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -233,7 +234,11 @@ class PromoteCommandTest {
         // The command has to wait for the rest of the last lease.
         sites.ageLeases(SiteLease.LENGTH.minusSeconds(1));
         assertThat(promote(0, "--first-site-is-off", "--even-if-behind"))
-                .contains("The nodes run", "PostgreSQL is promoted", "The gateways take orders");
+                .contains(
+                        "all open orders are cancelled",
+                        "The nodes run",
+                        "PostgreSQL is promoted",
+                        "The gateways take orders");
 
         final SiteLease returning = sites.lease(folder.resolve("revoked"));
         await("the record of the revocation", () -> Files.exists(folder.resolve("revoked")));
@@ -248,10 +253,9 @@ class PromoteCommandTest {
 
     @Test
     @Order(13)
-    void shouldHoldPaymentsWhileTheFirstSiteMayHavePaidAnOpenWithdrawal() throws SQLException {
+    void shouldPausePaymentsUntilTheTreasuryReleasesThem() throws SQLException {
         try (Connection ledger =
                 sites.replica.getDatabase("postgres", PreparedData.TEMPLATE).getConnection()) {
-            assertThat(PaymentHolds.current(ledger)).isEmpty();
             Sql.execute(ledger, """
                     INSERT INTO withdrawals (withdrawal_id, asset_id, requested_at, account_id, amount, fee, address,
                       beneficiary, requested_sequence, request_id, actor)
@@ -259,12 +263,15 @@ class PromoteCommandTest {
 
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThat(promote(1, askWitness)).contains("Nothing is paid until", "end-withdrawal 5");
-                assertThat(PaymentHolds.current(ledger)).contains(PaymentHolds.Cause.UNREPAIRED);
+                assertThat(RecoveryPause.TAKE_OVER.since(ledger)).isPresent();
             }
 
             Sql.execute(ledger, "UPDATE withdrawals SET state = 2");
-            assertThat(promote(0, askWitness)).doesNotContain("Nothing is paid until");
-            assertThat(PaymentHolds.current(ledger)).isEmpty();
+            assertThat(promote(0, askWitness)).contains("Nothing is paid until");
+
+            Treasury.releasePauses(ledger);
+            assertThat(promote(0, askWitness)).doesNotContain("Nothing is paid until", "orders are cancelled");
+            assertThat(RecoveryPause.isInForce(ledger)).isFalse();
         }
     }
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.fixtures.postgres.Treasury;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.runtime.postgres.Migrations;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -87,12 +88,14 @@ class LoginComparisonTest {
                 ReplacedDatabase.in(postgres.connections(replaced)).get(0);
         try (Connection connection = postgres.connect(restored)) {
             final RestoredLedger ledger = new RestoredLedger(connection);
-            PaymentHolds.end(connection, 1, "ann");
+            RecoveryPause.beginUnrepaired(connection);
+            Treasury.releasePauses(connection);
             compare(whole, false);
             ledger.markReported(whole);
-            assertThat(ledger.isClosed(whole)).as("resumed before the report").isFalse();
+            assertThat(ledger.isClosed(whole)).as("released before the report").isFalse();
 
-            PaymentHolds.end(connection, 1, "ann");
+            RecoveryPause.beginUnrepaired(connection);
+            Treasury.releasePauses(connection);
             assertThat(ledger.isClosed(whole)).isTrue();
 
             postgres.execute(restored, "DELETE FROM replaced_databases; INSERT INTO replaced_databases VALUES (now())");

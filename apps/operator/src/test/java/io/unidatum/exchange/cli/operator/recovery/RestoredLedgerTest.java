@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.ledger.held.PaymentHolds;
+import io.unidatum.exchange.ledger.held.RecoveryPause;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.Connection;
@@ -91,15 +91,8 @@ class RestoredLedgerTest {
                 FROM (VALUES (1, 1, 2, now()), (2, 1, 1, now()), (3, 2, 1, now()), (4, 1, 1, 'infinity')) v""");
         try (Connection connection = postgres.connect(restored)) {
             final RestoredLedger ledger = new RestoredLedger(connection);
-            PaymentHolds.holdUntilRepaired(connection, 1);
+            RecoveryPause.beginTakeOver(connection, 1);
             assertThat(ledger.doubtfulWithdrawals()).singleElement().asString().contains("end-withdrawal 2 ");
-            assertThat(ledger.hasComparedSinceTheLastHold()).isFalse();
-
-            postgres.execute(restored, "INSERT INTO replaced_databases VALUES (now(), now())");
-            assertThat(ledger.hasComparedSinceTheLastHold()).isTrue();
-
-            PaymentHolds.end(connection, 1, "ann");
-            assertThat(ledger.hasComparedSinceTheLastHold()).isFalse();
         }
     }
 
