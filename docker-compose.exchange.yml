@@ -20,6 +20,9 @@ x-process: &process
     driver: json-file
     options: {max-size: 20m, max-file: "3", tag: "{{.Name}}"}
 
+# For containers that call servers outside the exchange, which may run on this machine.
+x-this-machine: &this-machine ["host.docker.internal:host-gateway"]
+
 x-image: &image
   context: .
   dockerfile: deploy/image/Dockerfile
@@ -151,12 +154,12 @@ x-gateway-settings: &gateway-settings
 x-ledger: &ledger
   <<: *process
   command: ledger
+  extra_hosts: *this-machine
   depends_on:
     setup: {condition: service_completed_successfully}
     postgres: {condition: service_healthy}
     # Stops before the standby, so that its last commits are replicated. It starts even if the standby is broken.
     postgres-standby: {condition: service_started}
-    decoin-gate: {condition: service_started}
   shm_size: ${ADAPTER_SHM_SIZE:-512m}
   deploy: &adapter-deploy
     resources:
@@ -207,6 +210,7 @@ x-publisher-settings: &publisher-settings
 x-accounts: &accounts
   <<: *process
   command: accounts
+  extra_hosts: *this-machine
   depends_on:
     setup: {condition: service_completed_successfully}
     postgres: {condition: service_healthy}
@@ -401,6 +405,7 @@ services:
     <<: *process
     profiles: [desk]
     command: desk
+    extra_hosts: *this-machine
     environment:
       <<: *gateway-settings
       HEALTH_PORT: ${DESK_PORT:-9091}
@@ -480,10 +485,12 @@ services:
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.32
     networks: {inner: {ipv4_address: "${INNER_NETWORK:-172.30.80}.32"}}
 
-  # Both ledgers' posts to the DeCoin node pass it, each once, and those of the active one alone.
+  # With DeCoin: both ledgers' posts to its node pass the gate, each once, and those of the active one alone.
   decoin-gate:
     <<: *process
+    profiles: [decoin-gate]
     command: decoin-gate
+    extra_hosts: *this-machine
     depends_on:
       secrets: {condition: service_completed_successfully}
     environment:
@@ -567,6 +574,7 @@ services:
     <<: *process
     profiles: [backups]
     command: backups
+    extra_hosts: *this-machine
     depends_on:
       setup: {condition: service_completed_successfully}
       postgres: {condition: service_healthy}
@@ -826,6 +834,11 @@ services:
     environment:
       <<: [*gateway-settings, *decoin]
       GATEWAY_STATUS: ${INNER_NETWORK:-172.30.80}.20:8000,${INNER_NETWORK:-172.30.80}.21:8000,${INNER_NETWORK:-172.30.80}.22:8000
+      # For 'status'. deploy/exchange sets those whose containers belong to the exchange.
+      VAULT_URL:
+      DECOIN_GATE_URL:
+      BACKUP_STATUS:
+    extra_hosts: *this-machine
     # The public one leads to a DeCoin node elsewhere.
     networks: [public, inner]
     volumes: ["operator-secrets:/data/secrets:ro"]

@@ -10,8 +10,6 @@ x-production: &production
 x-node: &node
   environment:
     <<: *production
-    # An acknowledged order survives the loss of power on all nodes at once.
-    FILE_SYNC_LEVEL: ${FILE_SYNC_LEVEL:-1}
   deploy:
     resources:
       limits: {memory: "${NODE_MEMORY:-10g}"}
@@ -78,6 +76,9 @@ services:
   vault: *process
   backups: *process
   rehearsal: *node
+  operator:
+    environment:
+      DECOIN_DEVNET_URL: ""
   postgres: *postgres
   postgres-standby: *postgres
   load-balancer:

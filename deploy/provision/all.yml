@@ -152,12 +152,12 @@
       register: status
       vars:
         # With a lost host, each remaining process has been checked above.
-        is_serving: "{{ 'all its processes are serving' in status.stdout or degraded and ' leader, ' in status.stdout }}"
+        is_serving: "{{ 'all its processes are serving' in status.stdout or lost_hosts != [] and ' leader, ' in status.stdout }}"
         allowed_retries: "{{ tries | int // 3 }}"
         # Seven attempts take a minute. Ansible fails a task that is still waiting at its last attempt.
         has_waited: "{{ status.attempts >= 7 or status.attempts >= allowed_retries | int }}"
       # A problem that outlasts a minute needs the operator. For example, a new network has no reserve for fees.
-      until: status.rc == 0 or is_serving and (degraded or has_waited)
+      until: status.rc == 0 or is_serving and (lost_hosts != [] or has_waited)
       failed_when: status.rc != 0 and not is_serving
       retries: "{{ allowed_retries }}"
       delay: 9

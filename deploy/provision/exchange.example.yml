@@ -19,8 +19,8 @@ public_name: exchange.example.com
 settings:
   # Before you add this to an existing exchange, read "Migrating a file" there.
   SETTINGS_SYNTAX: compose
-  # Or none, for an exchange without DEC.
-  DECOIN_NODE_URL: http://10.77.0.9:11080
+  # Only if you use DeCoin.
+  #DECOIN_NODE_URL: http://10.77.0.9:11080
   MAX_ORDERS_PER_SECOND_PER_ACCOUNT: 500
   #JVM_PROFILE: small
 

@@ -16,8 +16,8 @@
             == webhook_senders | length }}"
         - rule: public_name must be a host name
           holds: "{{ public_name | default('') | string is match('^[A-Za-z0-9][A-Za-z0-9.-]*$') }}"
-        - rule: settings must have DECOIN_NODE_URL, the address of your DeCoin node or none
-          holds: "{{ settings is mapping and 'DECOIN_NODE_URL' in settings }}"
+        - rule: settings must be a mapping of names to values
+          holds: "{{ settings is mapping }}"
         - rule: placement must list hosts of nodes for ledger, market-data and accounts
           holds: "{{ placement.keys() | sort == ['accounts', 'ledger', 'market-data'] and placement.ledger | length > 0
             and placement['market-data'] | length > 0

@@ -81,6 +81,7 @@ start_processes() {
     for process; do
         read -r -a names <<<"$(services_of "$process")"
         services+=("${names[@]}")
+        [ "$process" != ledger ] || ! has_decoin || services+=(decoin-gate)
         # The ledger adapters need the development DeCoin node, unless there is another one.
         if [[ $process == ledger && -z ${production:-}$(setting DECOIN_NODE_URL '') ]]; then
             services+=(decoin-node)

@@ -31,12 +31,11 @@ peers:
 # Settings of docs/configuration.md, for all processes. Each process below takes 'settings' of its own, too. Those that
 # are secret, such as MAIL_SERVER or BACKUP_REPOSITORY, go into the Secret RELEASE-PROCESS-env.
 settings:
-  # Your DeCoin node, or none.
-  DECOIN_NODE_URL: ""
+  # Only if you use DeCoin: docs/operators/settlement.md.
+  # DECOIN_NODE_URL: http://10.77.0.9:11080
   JVM_PROFILE: server
   # With a larger heap, raise the process's memory below by as much: docs/operators/capacity.md.
   # GATEWAY_HEAP_MB: 2304
-  FILE_SYNC_LEVEL: 1
   LOG_FORMAT: json
   # Publishes totals and addresses once a minute: docs/traders/proof-of-reserves.md.
   # PROOF_INTERVAL_S: 60

@@ -111,10 +111,14 @@ class ChartTest(unittest.TestCase):
                 with self.subTest(kind=manifest["kind"], name=manifest["metadata"]["name"]):
                     kubernetes_validate.validate(manifest, "1.34", strict=True)
 
+    def test_has_no_gate_unless_a_decoin_node_is_named(self) -> None:
+        manifests = render("--set", "settings.DECOIN_NODE_URL=")
+        self.assertNotIn("exchange-decoin-gate", [each["metadata"]["name"] for each in manifests])
+        self.assertNotIn("DECOIN_GATE_URL", str(manifests))
+
     def test_refuses_values_that_are_missing_or_misspelt(self) -> None:
         for value, message in {
             "publicName=": "publicName",
-            "settings.DECOIN_NODE_URL=": "name your DeCoin node",
             OWN_DATABASE: "postgres.caSecret",
             "postgres.host=db,postgres.caSecret=ca": "needs CloudNativePG",
             "postgres.backup.endpoint=": "postgres.backup.endpoint",

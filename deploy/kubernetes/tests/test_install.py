@@ -22,6 +22,7 @@ case "$*" in
     patch*--dry-run=server) ! grep -q "$2" "$CLUSTER/breaks" ;;
     "get jobs "*) cat "$CLUSTER/job" ;;
     "get statefulset/exchange-backups "*.metadata.name*) echo exchange-backups ;;
+    "get statefulset/exchange-decoin-gate "*.metadata.name*) echo exchange-decoin-gate ;;
     *"preflight backups") cat "$CLUSTER/preflight"; exit 1 ;;
     *"start status") cat "$CLUSTER/status"; grep -q 'is healthy' "$CLUSTER/status" ;;
     *.replicas*) echo 2 ;;
@@ -77,6 +78,13 @@ class InstallTest(unittest.TestCase):
         problem, done = self.install()
         self.assertIn("exchange-node-2 is too old", problem)
         self.assertIn("upgrade to 0.6.0 first", problem)
+        self.assertEqual(done, [])
+
+    def test_changes_nothing_if_the_exchange_would_lose_its_decoin_node(self) -> None:
+        values = self.folder / "values.yaml"
+        values.write_text(values.read_text().replace('DECOIN_NODE_URL: "http://10.77.0.9:11080", ', ""))
+        problem, done = self.install()
+        self.assertIn("settings.DECOIN_NODE_URL is not set", problem)
         self.assertEqual(done, [])
 
     def test_upgrades_recent_nodes_whose_data_is_old(self) -> None:

@@ -1,5 +1,5 @@
-# The processes of docker-compose.exchange.yml, by the names of their services. deploy/exchange lists vault and backups
-# in a file beside this one, if they run.
+# The processes of docker-compose.exchange.yml, by the names of their services. deploy/exchange lists the gate, the
+# vault and the backups in a file beside this one, if they run.
 - labels: {job: node}
   targets: ["matching-engine:9006", "matching-engine-2:9016", "matching-engine-3:9026"]
 - labels: {job: gateway}
@@ -8,8 +8,6 @@
   targets: ["md-publisher:9051", "md-publisher-2:9051"]
 - labels: {job: ledger}
   targets: ["decoin-ledger:9061", "decoin-ledger-2:9061"]
-- labels: {job: decoin-gate}
-  targets: ["decoin-gate:11082"]
 - labels: {job: accounts}
   targets: ["accounts:9081", "accounts-2:9081"]
 - labels: {job: balancer}

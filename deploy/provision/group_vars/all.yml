@@ -49,7 +49,7 @@ tries: "{{ patience_s | int // 3 }}"
 redis_servers: "{{ nodes[:2] }}"
 vault_hosts: "{{ [vault_host, vault_standby_host] | select | list }}"
 # Empty without DeCoin, or if the operator runs a gate separately.
-gate_hosts: "{{ [] if settings.DECOIN_NODE_URL | default('none') | lower == 'none'
+gate_hosts: "{{ [] if settings.DECOIN_NODE_URL | default('none', true) | lower == 'none'
   or 'DECOIN_GATE_URL' in settings | combine(process_settings.ledger | default({})) else [decoin_gate_host] }}"
 remote_hosts: "{{ nodes + vault_hosts + gate_hosts | reject('eq', operator) | list + webhook_senders }}"
 degraded: "{{ nodes | intersect(lost_hosts) != [] }}"

@@ -29,6 +29,26 @@
         SSH reaches {{ address }} from {{ client }}, which the firewall would lock out: add that address to
         other_operators
 
+# Before 0.7.0, a ledger adapter without the setting used a DeCoin node at 127.0.0.1.
+- name: Refuse to take DeCoin from an exchange that uses it
+  when: not (settings | combine(process_settings.ledger | default({}))).DECOIN_NODE_URL | default('', true)
+  block:
+    - name: Ask for the ledger adapter's DeCoin node
+      shell: |
+        systemctl --quiet is-enabled exchange@ledger 2>/dev/null || exit 0
+        if dpkg --compare-versions "$(dpkg-query --show --showformat='${Version}' exchange)" lt 0.7.0; then echo http; fi
+        grep --no-filename --no-messages ^DECOIN_NODE_URL= /etc/exchange/hosts.env /etc/exchange/ledger.env || true
+      register: decoin_node
+      changed_when: false
+
+    - name: Require the setting
+      assert:
+        that: "'http' not in (decoin_node.stdout_lines or ['']) | last"
+        fail_msg: >-
+          The ledger adapter on {{ address }} uses DeCoin, but DECOIN_NODE_URL is not set, so nothing was changed.
+          Set it under settings in {{ folder }}/exchange.yml to the address of your DeCoin node, or to none
+        quiet: true
+
 - import_tasks: degraded.yml
   when: degraded and address in nodes
 

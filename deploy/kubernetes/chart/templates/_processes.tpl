@@ -3,7 +3,7 @@ Each process's values, as YAML, with its status port and what it uses: PostgreSQ
 outside the release. There are always three nodes, and one gate unless there is no DeCoin.
 */}}
 {{- define "exchange.processes" -}}
-{{- $hasDecoin := ne (required "settings.DECOIN_NODE_URL: name your DeCoin node, or none" .Values.settings.DECOIN_NODE_URL) "none" -}}
+{{- $hasDecoin := ne (.Values.settings.DECOIN_NODE_URL | default "none") "none" -}}
 {{- $facts := dict
     "node" (dict "replicas" 3)
     "gateway" (dict "port" 8000 "postgres" true "redis" true)

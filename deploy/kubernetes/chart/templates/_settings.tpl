@@ -27,10 +27,14 @@
       "LEDGER_STATUS" (include "exchange.addresses" (list $ "ledger" $processes.ledger.port))
       "ACCOUNTS_STATUS" (include "exchange.addresses" (list $ "accounts" $processes.accounts.port))) -}}
 {{- end -}}
+{{- if and (has $name (list "ledger" "operator")) (get $processes "decoin-gate").replicas -}}
+  {{- $_ := set $settings "DECOIN_GATE_URL" (printf "http://%s" (include "exchange.addresses" (list $ "decoin-gate" 11081))) -}}
+{{- end -}}
+{{- if eq $name "operator" -}}
+  {{- $_ := set $settings "BACKUP_STATUS" (include "exchange.addresses" (list $ "backups" $processes.backups.port) | default "none") -}}
+{{- end -}}
 {{- if has $name (list "operator" "desk") -}}
   {{- $_ := set $settings "GATEWAY_STATUS" (include "exchange.addresses" (list $ "gateway" $processes.gateway.port)) -}}
-{{- else if and (eq $name "ledger") (get $processes "decoin-gate").replicas -}}
-  {{- $_ := set $settings "DECOIN_GATE_URL" (printf "http://%s" (include "exchange.addresses" (list $ "decoin-gate" 11081))) -}}
 {{- else if eq $name "accounts" -}}
   {{- $_ := set $settings "PUBLIC_URL" $public -}}
 {{- else if and (eq $name "backups") (include "exchange.hasBucket" $) -}}

@@ -186,6 +186,21 @@ tests:
               summary: No ledger adapter writes to PostgreSQL
               runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
 
+  - name: the exchange holds DEC, but no DeCoin node is named; an exchange without DEC raises no alert
+    interval: 1m
+    input_series:
+      - {series: 'exchange_settlement_state{instance="a", state="STOPPED"}', values: '0x2 1x5'}
+      - {series: 'exchange_settlement_state{instance="b", state="STOPPED"}', values: '0x8'}
+    alert_rule_test:
+      - {alertname: SettlementStopped, eval_time: 2m, exp_alerts: []}
+      - alertname: SettlementStopped
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {instance: a, severity: page, state: STOPPED}
+            exp_annotations:
+              summary: Settlement has stopped and needs a decision
+              runbook: docs/operators/runbook.md#ledger-settlement-reconciliation
+
   - name: settlement waits for the DeCoin node; a ledger adapter that stands by waits for its turn, which is no alert
     interval: 1m
     input_series:

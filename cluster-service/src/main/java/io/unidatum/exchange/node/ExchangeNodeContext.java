@@ -64,7 +64,7 @@ public final class ExchangeNodeContext {
             allowed = "a level",
             text = "When log and journal are flushed to disk: 0 leaves it to the operating system, 1 syncs data, 2 "
                     + "also metadata. With 0, power loss on a majority of the nodes can lose acknowledged orders")
-    public int fileSyncLevel;
+    public int fileSyncLevel = 1;
 
     /** All members of the cluster, in order of their ids; every member has the same list. */
     public List<MemberEndpoints> members;

@@ -64,8 +64,8 @@ public final class Custody implements LedgerCompanion {
         custodian = new CustodianApi(context.custodianSecret);
         held = new HeldItemCounts(context.retryMs);
         for (final NetworkSettings network : context.networks) {
-            if (context.routes.stream().anyMatch(route -> network.asset(route.asset()) != null)) {
-                throw new IllegalArgumentException(network.name() + " cannot have DEC while DeCoin pays it");
+            if (context.decoinAssets().stream().anyMatch(asset -> network.asset(asset) != null)) {
+                throw new IllegalArgumentException(network.name() + " cannot have DEC unless DECOIN_NODE_URL is none");
             }
             if (network.payoutKey() != null && context.vaultUrl == null) {
                 throw new IllegalArgumentException(network.name() + " has a payout_key: set VAULT_URL");
@@ -126,8 +126,7 @@ public final class Custody implements LedgerCompanion {
     }
 
     private Set<String> creditedHere() {
-        final Set<String> assets = new HashSet<>();
-        context.routes.forEach(route -> assets.add(route.asset()));
+        final Set<String> assets = new HashSet<>(context.decoinAssets());
         context.networks.forEach(network -> network.assets().stream()
                 .filter(asset -> !asset.isElsewhere())
                 .forEach(asset -> assets.add(asset.asset())));

@@ -10,6 +10,7 @@ import io.unidatum.exchange.runtime.settings.UrlList;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,6 +42,9 @@ public final class CustodyContext {
 
     /** Deposit routes in addition to those of {@link #networks}. */
     public final List<DepositRoute> routes = new ArrayList<>();
+
+    /** Assets that only this adapter may credit and pay, although it lacks their route. Their withdrawals wait. */
+    public final Set<String> reservedAssets = new HashSet<>();
 
     /** The interval at which nodes are polled for new blocks. */
     public long pollMs = 250;
@@ -96,7 +100,12 @@ public final class CustodyContext {
 
     /** The assets whose withdrawals the ledger adapter pays, on DeCoin or through the vault. */
     Set<String> paidAssets() {
-        return Stream.concat(vaultAssets().stream(), routes.stream().map(DepositRoute::asset))
+        return Stream.concat(vaultAssets().stream(), decoinAssets().stream()).collect(Collectors.toSet());
+    }
+
+    /** The assets that belong to DeCoin, whether or not its node is named. */
+    Set<String> decoinAssets() {
+        return Stream.concat(reservedAssets.stream(), routes.stream().map(DepositRoute::asset))
                 .collect(Collectors.toSet());
     }
 

@@ -44,9 +44,6 @@ public final class Settlement implements LedgerCompanion {
 
     @Override
     public SettlementHealth health() {
-        if (context.nodeUrl == null) {
-            return SettlementHealth.waiting("there is no DeCoin node: set DECOIN_NODE_URL");
-        }
         if (agent == null) {
             return SettlementHealth.waiting("PostgreSQL is not available yet");
         }
@@ -61,7 +58,7 @@ public final class Settlement implements LedgerCompanion {
 
     @Override
     public DecListener decListener() {
-        return context.nodeUrl == null ? DecListener.NONE : tail;
+        return tail;
     }
 
     @Override
@@ -83,10 +80,6 @@ public final class Settlement implements LedgerCompanion {
     @Override
     public synchronized void start(final DataSource dataSource) {
         source = dataSource;
-        if (context.nodeUrl == null) {
-            LOGGER.warn("DECOIN_NODE_URL is not set: trades are not settled");
-            return;
-        }
         agent = new SettlementAgent(context, dataSource, terms, tail);
         runner = new AgentRunner(
                 context.idleStrategySupplier == null ? agent.wakeup() : context.idleStrategySupplier.get(),

@@ -77,7 +77,7 @@ public final class SettlementContext {
                     + "for its own node")
     public boolean developmentFunding;
 
-    /** The DeCoin node. If null, trading continues but nothing is settled. */
+    /** The DeCoin node. */
     public URI nodeUrl;
 
     /** The secret shared with the gate. */

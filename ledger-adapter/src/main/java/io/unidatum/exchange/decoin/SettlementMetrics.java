@@ -11,9 +11,10 @@ import java.util.function.Supplier;
 final class SettlementMetrics {
     private SettlementMetrics() {}
 
-    static void register(final Metrics metrics, final Supplier<SettlementHealth> health) {
-        final HealthMetrics<SettlementHealth> fields = HealthMetrics.of(metrics, health)
-                .gauge("exchange_settlement_up", "1 if settlement works without a problem", SettlementHealth::status)
+    /** Registers only the state, and returns the adapter for further fields. */
+    static HealthMetrics<SettlementHealth> registerState(
+            final Metrics metrics, final Supplier<SettlementHealth> health) {
+        return HealthMetrics.of(metrics, health)
                 .states(
                         "exchange_settlement_state",
                         "1 for settlement's current state",
@@ -21,6 +22,11 @@ final class SettlementMetrics {
                         "RUNNING",
                         "WAITING",
                         "STOPPED");
+    }
+
+    static void register(final Metrics metrics, final Supplier<SettlementHealth> health) {
+        final HealthMetrics<SettlementHealth> fields = registerState(metrics, health)
+                .gauge("exchange_settlement_up", "1 if settlement works without a problem", SettlementHealth::status);
         fields.part(SettlementHealth::progress)
                 .gauge("exchange_settlement_node_height", "Height of the DeCoin node's chain", Progress::height)
                 .gauge(

@@ -114,6 +114,7 @@ final class LedgerHealthReporter {
         }
         final String unhealthy = parts.entrySet().stream()
                 .filter(part -> part.getValue().status() != HealthStatus.UP)
+                .filter(part -> part.getValue().status() != HealthStatus.NOT_CONFIGURED)
                 .map(part -> part.getKey() + " is " + part.getValue().status())
                 .collect(Collectors.joining(", "));
         return unhealthy.isEmpty() ? Diagnosis.UP : Diagnosis.degraded("the ledger is written; " + unhealthy);

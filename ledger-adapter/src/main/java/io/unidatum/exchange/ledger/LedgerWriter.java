@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  */
 final class LedgerWriter implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerWriter.class);
+
+    /** The SQL states of a connection that fails, is refused, or meets a server that is starting or stopping. */
+    private static final String CONNECTION_FAILURE = "(08|28|53|57P).*";
+
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long STANDBY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -304,11 +308,20 @@ final class LedgerWriter implements Agent {
         disconnect();
         notBeforeNs = clock.nanoTime() + pauseNs;
         pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
-        final String problem = String.valueOf(cause.getMessage()).strip();
+        final String problem = String.valueOf(unwrapOutage(cause).getMessage()).strip();
         if (!problem.equals(state.problem())) {
             LOGGER.warn("event=postgres_down message=\"{}\"", problem);
         }
         state = state.down(problem);
+    }
+
+    /** Flyway wraps a failed connection in a report of many lines, which adds nothing to the driver's message. */
+    private static Exception unwrapOutage(final Exception failure) {
+        return failure instanceof FlywayException
+                        && failure.getCause() instanceof SQLException cause
+                        && String.valueOf(cause.getSQLState()).matches(CONNECTION_FAILURE)
+                ? cause
+                : failure;
     }
 
     private void disconnect() {

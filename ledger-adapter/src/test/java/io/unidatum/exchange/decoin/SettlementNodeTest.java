@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
+import io.unidatum.exchange.runtime.Metrics;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.testing.Slow;
 import java.net.URI;
 import java.nio.file.Path;
@@ -239,12 +241,25 @@ class SettlementNodeTest {
     }
 
     @Test
+    void shouldReportAStopWhileThereIsDecButNoNodeIsNamed() {
+        try (MissingNodeWatch watch = new MissingNodeWatch();
+                Metrics metrics = new Metrics("ledger")) {
+            watch.measure(metrics);
+            assertThat(watch.health().status()).isEqualTo(HealthStatus.UNKNOWN);
+
+            watch.poll(harness.dataSource());
+            assertThat(watch.health().status()).isEqualTo(HealthStatus.DOWN);
+            assertThat(watch.health().diagnosis().message()).contains("DECOIN_NODE_URL is not set");
+            assertThat(metrics.scrape()).contains("state=\"STOPPED\"} 1.0");
+
+            harness.execute("UPDATE balances SET available = 0");
+            watch.poll(harness.dataSource());
+            assertThat(watch.health().status()).isEqualTo(HealthStatus.NOT_CONFIGURED);
+        }
+    }
+
+    @Test
     void shouldReportMissingSettingsBeforeItStarts() {
-        final Settlement settlement = new Settlement(SettlementHarness.fastContext());
-        assertThat(String.valueOf(settlement.health().toMap().get("message"))).contains("set DECOIN_NODE_URL");
-        settlement.start(harness.dataSource());
-        assertThat(settlement.health().toMap()).containsEntry("status", "DOWN");
-        settlement.close();
         assertThatThrownBy(() -> new Settlement(new SettlementContext())).hasMessageContaining("CUSTODY_SEED_FILE");
         final SettlementContext ctx = SettlementHarness.fastContext();
         ctx.blockCap = 0L;

@@ -90,11 +90,14 @@ public final class AccountsService implements AutoCloseable {
 
     private AccountsHealth health() {
         final boolean isConnected = client.status().connected();
+        final boolean hasDatabase = database.isReady() && !database.isLost();
+        final String clusterProblem = isConnected ? null : "it has no session with the cluster";
         return new AccountsHealth(
-                HealthStatus.upOrDegraded(isConnected && database.isReady() && !database.isLost()),
+                HealthStatus.upOrDegraded(isConnected && hasDatabase),
                 isConnected ? "connected" : String.valueOf(client.status().problem()),
                 database.isLost() ? "does not answer" : database.isReady() ? "ready" : "not reached yet",
-                mails.status().describe());
+                mails.status().describe(),
+                hasDatabase ? clusterProblem : "PostgreSQL does not answer");
     }
 
     @Override

@@ -143,7 +143,16 @@ final class FundsHarness extends ChainHarness {
         settlementContext.conclude();
         agent = new SettlementAgent(settlementContext, dataSource(), terms);
         exchange.follow(agent.decListener());
-        startScreening(terms);
+        final CustodyContext custody = new CustodyContext();
+        custody.routes.add(funds);
+        startScreening(custody, terms);
+    }
+
+    /** Starts what a ledger adapter runs if no DeCoin node is named. */
+    void startWithoutNode() {
+        final CustodyContext custody = new CustodyContext();
+        custody.reservedAssets.add("DEC");
+        startScreening(custody, Terms.always());
     }
 
     /** Sets the operator's program for later starts. */
@@ -156,10 +165,8 @@ final class FundsHarness extends ChainHarness {
         CloseHelper.close(screening);
     }
 
-    private void startScreening(final Terms terms) {
+    private void startScreening(final CustodyContext context, final Terms terms) {
         stopScreening();
-        final CustodyContext context = new CustodyContext();
-        context.routes.add(funds);
         context.checks = checks;
         context.pollMs = 10;
         context.retryMs = 100;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.decoin.funds;
 
 import static io.unidatum.exchange.decoin.funds.FundsHarness.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.runtime.OperatorChecks;
@@ -119,6 +120,21 @@ class WithdrawalChecksTest {
         } finally {
             program.stop(0);
         }
+    }
+
+    @Test
+    void shouldOfferDecToNoOtherPayerWhileNoNodeIsNamed() throws Exception {
+        final String address = harness.outsider();
+        harness.startWithoutNode();
+        withdraw(FIRST, address);
+
+        await().untilAsserted(
+                        () -> assertThat(harness.column("SELECT concat(payer, ' ', check_state) FROM open_withdrawals"))
+                                .containsExactly("adapter accepted"));
+
+        harness.start();
+        runUntilEnded(1);
+        assertThat(harness.balance(address)).isEqualTo(DEC);
     }
 
     private void withdraw(final long account, final String address) {

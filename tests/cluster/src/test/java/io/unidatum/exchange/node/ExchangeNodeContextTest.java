@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -8,6 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExchangeNodeContextTest {
+    @Test
+    void shouldFlushTheLogByDefault() {
+        assertThat(new ExchangeNodeContext().fileSyncLevel).isEqualTo(1);
+    }
+
     @Test
     void shouldRefuseALogTermThatCannotHoldAFullGroup(@TempDir final Path directory) {
         final ExchangeNodeContext ctx = new ExchangeNodeContext();

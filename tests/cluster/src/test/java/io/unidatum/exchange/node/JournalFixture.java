@@ -85,6 +85,7 @@ final class JournalFixture implements AutoCloseable {
         ctx.idleStrategy = IdleStrategies.BACKOFF;
         ctx.aeronDirectoryName = TestFolders.create("exchange-test").toString();
         ctx.storageChecks = false;
+        ctx.fileSyncLevel = 0;
         settings.accept(ctx);
         ctx.conclude();
         final NodeErrors errors = new NodeErrors(error -> {});

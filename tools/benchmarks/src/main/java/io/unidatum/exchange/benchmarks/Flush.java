@@ -19,7 +19,17 @@ public final class Flush {
 
     /** Returns whether the benchmark should run additional turns at sync level 1. */
     public static boolean isWanted(final Settings settings) {
-        return !settings.word("DURABLE", "yes").equals("no") && settings.count("FILE_SYNC_LEVEL", 0, 0) == 0;
+        return !settings.word("DURABLE", "yes").equals("no") && baselineLevel(settings) == 0;
+    }
+
+    /** Returns the settings of the turns with which the durable ones are compared. */
+    public static Map<String, String> baseline(final Settings settings) {
+        return Map.of("FILE_SYNC_LEVEL", Integer.toString(baselineLevel(settings)));
+    }
+
+    /** Returns the sync level of the baseline: 0 unless the user sets another. */
+    public static int baselineLevel(final Settings settings) {
+        return settings.count("FILE_SYNC_LEVEL", 0, 0);
     }
 
     /**

@@ -111,8 +111,6 @@ final class AlarmsDrill {
         settings.put("PROOF_INTERVAL_S", "10");
         settings.put(BACKUPS, Integer.toString(FreePorts.contiguous(1)));
         settings.put("WEBHOOKS_PORT", Integer.toString(FreePorts.contiguous(1)));
-        // Use the production sync level. At level 0, a slow disk also delays a node's heartbeats.
-        settings.put("FILE_SYNC_LEVEL", "1");
         return settings;
     }
 

@@ -77,9 +77,6 @@ final class FaultInjectors implements AutoCloseable {
             network = NodeNetwork.create();
             settings.putAll(network.settings());
         }
-        if (used.contains(Part.POWER)) {
-            settings.put("FILE_SYNC_LEVEL", Long.toString(DrillSettings.number("FILE_SYNC_LEVEL", 1, 0)));
-        }
         return settings;
     }
 

@@ -50,9 +50,9 @@ final class ReleaseDrill {
                 new ReleasePart("leader-kill", LIMIT, Map.of("DRILLS", "5")),
                 new ReleasePart("leader-handover", LIMIT, Map.of("DRILLS", "3")),
                 new ReleasePart("false-elections", LIMIT, Map.of("MINUTES", "2")),
-                new ReleasePart("power-cut", LIMIT, Map.of("DRILLS", "2", "FILE_SYNC_LEVEL", "1")),
-                new ReleasePart("damaged-file", LIMIT, Map.of("DRILLS", "3", "FILE_SYNC_LEVEL", "1")),
-                new ReleasePart("slow-disk", LIMIT, Map.of("DRILLS", "1", "FILE_SYNC_LEVEL", "1")),
+                new ReleasePart("power-cut", LIMIT, Map.of("DRILLS", "2")),
+                new ReleasePart("damaged-file", LIMIT, Map.of("DRILLS", "3")),
+                new ReleasePart("slow-disk", LIMIT, Map.of("DRILLS", "1")),
                 new ReleasePart("site-loss", LIMIT, Map.of("ACCOUNTS", "5")),
                 new ReleasePart("upgrade", UPGRADE_LIMIT, Map.of("FROM", from.isBlank() ? LAST_RELEASE : from)));
     }

@@ -34,7 +34,7 @@ final class SlowDiskDrill {
 
     static int run(final String name) throws Exception {
         final long rounds = DrillSettings.number("DRILLS", ROUNDS, 1);
-        final DrillRun run = new DrillRun(name, Map.of("FILE_SYNC_LEVEL", "1"));
+        final DrillRun run = new DrillRun(name, Map.of());
         run.injectors().need(FaultInjectors.Part.SLOW_DISKS);
         return run.run((session, targets) -> {
             session.warmUp();

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.settings;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.net.URI;
 
@@ -10,13 +11,30 @@ public final class DecoinSettings extends SettingGroup {
     @Setting(
             name = "DECOIN_NODE_URL",
             words = {NONE},
-            text = "Address of the DeCoin node. If set, `run` uses this node and starts none. In containers 127.0.0.1 "
-                    + "is the container itself: use the machine's own address. `none`: the exchange has nothing to do "
-                    + "with DeCoin")
-    public URI nodeUrl = URI.create("http://127.0.0.1:11080");
+            text = "Address of the DeCoin node. A container reaches a node on its machine as host.docker.internal. "
+                    + "Not set: no DeCoin, and DEC cannot be paid out; `run` and `up` start a development node. "
+                    + "`none`: no DeCoin, and DEC is an asset like any other")
+    private URI nodeUrl;
 
-    /** Whether the exchange settles on DeCoin at all. */
+    /** Whether the exchange settles on DeCoin. */
     public boolean isOn() {
-        return !NONE.equals(String.valueOf(nodeUrl));
+        return isSet() && !NONE.equals(nodeUrl.toString());
+    }
+
+    /** Whether the operator has named a node or has declared that there is none. */
+    public boolean isSet() {
+        return nodeUrl != null;
+    }
+
+    /**
+     * Returns the node's address.
+     *
+     * @throws UserError if no node is named.
+     */
+    public URI nodeUrl() {
+        if (!isOn()) {
+            throw new UserError("this needs a DeCoin node: set DECOIN_NODE_URL to its address");
+        }
+        return nodeUrl;
     }
 }

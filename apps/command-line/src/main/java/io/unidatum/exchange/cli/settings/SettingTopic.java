@@ -15,6 +15,7 @@ final class SettingTopic {
             Map.entry("FIX_.*", "FIX"),
             Map.entry("BRAND_.*", "Branding"),
             Map.entry("WEBHOOKS_.*", "Webhooks"),
+            Map.entry("BACKUP_STATUS", "Backups"),
             Map.entry("POSTGRES_.*", "PostgreSQL"),
             Map.entry("REDIS_.*", "Redis"),
             Map.entry("DECOIN_GATE_(?!URL).*", "DeCoin gate"),

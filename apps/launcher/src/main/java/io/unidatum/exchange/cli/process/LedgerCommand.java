@@ -21,6 +21,7 @@ import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.custody.Custody;
 import io.unidatum.exchange.custody.CustodyContext;
 import io.unidatum.exchange.decoin.CustodyMode;
+import io.unidatum.exchange.decoin.MissingNodeWatch;
 import io.unidatum.exchange.decoin.Settlement;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.Funds;
@@ -112,6 +113,9 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
             ctx.companions.add(settlement);
             ctx.companions.add(funds);
             custody.routes.add(funds);
+        } else if (!decoin.isSet()) {
+            custody.reservedAssets.add("DEC");
+            ctx.companions.add(new MissingNodeWatch());
         }
         final Custody wallets = new Custody(custody);
         ctx.companions.add(wallets);
@@ -136,7 +140,7 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
         };
         return new Reconciliation(
                 ledger.reconciliation.interval,
-                decoin.isOn() ? decoin.nodeUrl : null,
+                decoin.isOn() ? decoin.nodeUrl() : null,
                 ledger.custody.networks,
                 recovered,
                 ledger.settlement.developmentFunding);
@@ -162,7 +166,7 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
         final SettlementContext ctx = ledger.settlement;
         ctx.seedFile = data.resolve(ledger.custodySeedFile);
         ctx.oldSeedFile = data.resolve(ledger.custodyOldSeedFile);
-        ctx.nodeUrl = decoin.nodeUrl;
+        ctx.nodeUrl = decoin.nodeUrl();
         ctx.gateSecret = ctx.gateUrl == null ? "" : gateSecret.secret(data);
         ctx.funds = funds;
         ctx.recovery = new Adoption();

@@ -170,6 +170,23 @@ class ComposeFileTest {
                         map(map(services.get("decoin-ledger")).get("networks")).keySet());
     }
 
+    /** Only Docker Desktop defines the name by itself. */
+    @Test
+    void shouldLetContainersThatCallOutResolveThisMachine() {
+        assertThat(List.of("decoin-ledger", "decoin-ledger-2", "decoin-gate", "accounts", "backups", "operator"))
+                .allSatisfy(name -> assertThat(strings(services.get(name), "extra_hosts"))
+                        .containsExactly("host.docker.internal:host-gateway"));
+    }
+
+    @Test
+    void shouldStartWithoutTheDecoinGate() {
+        assertThat(map(services.get("decoin-gate"))).containsKey("profiles");
+        services.forEach(
+                (name, service) -> assertThat(String.valueOf(map(service).get("depends_on")))
+                        .as(name)
+                        .doesNotContain("decoin-gate"));
+    }
+
     @Test
     void shouldKeepTheSenderOfWebhooksAwayFromEveryOtherContainer() {
         assertThat(strings(services.get("webhooks"), "networks")).containsExactly("webhooks");

@@ -138,7 +138,7 @@ public final class Benchmarks implements TaskCatalogue {
                         RATE          orders per second in open; default: 5000
                         PAUSE_MS      pause before each order in pause; default: 100
                         ECHO          no: run the exchange alone; default: yes
-                        DURABLE       no: take no turns at FILE_SYNC_LEVEL=1; default: yes
+                        DURABLE       no: take turns only at FILE_SYNC_LEVEL=0, not also at 1; default: yes
                         FOLDER        folder for the nodes' data; default: a temporary one
                         SATURATED     commands per second of which half offers half; default: the better of batch20 and
                                       batch64 in the same turn, which with FROM is the earlier build's
@@ -148,7 +148,7 @@ public final class Benchmarks implements TaskCatalogue {
                                       PART=batch20,batch64,window,half,single
                         PREPARE       no: with FROM, do not bring the builds' class caches up to date; default: yes
                         ENCODING, IDS, VALID_MS: as for the benchmark engine; the default validity is 1000
-                        IDLE_STRATEGY, FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange
+                        IDLE_STRATEGY, FILE_SYNC_LEVEL, JVM_PROFILE: as for the exchange; the default level is 0
                         """,
                         isComparison ? DurableClusterBenchmark.class : ClusterProgram.class,
                         "-Xms256m -Xmx256m -XX:+UseSerialGC -XX:MaxDirectMemorySize=2g"),
@@ -181,7 +181,7 @@ public final class Benchmarks implements TaskCatalogue {
                         SESSIONS     sessions of batch20; default: 4
                         TRADES       trades per second for the subscribers, at most; default: 10
                         ECHO         no: run the exchange alone; default: yes
-                        DURABLE      no: take no turns at FILE_SYNC_LEVEL=1; default: yes
+                        DURABLE      no: take turns only at FILE_SYNC_LEVEL=0, not also at 1; default: yes
                         FOLDER       folder for all data; default: a temporary one
                         FROM         a commit or a distribution's folder: that build and this one take turns at
                                      FILE_SYNC_LEVEL=1; none: this build alone. The parts are then rest64, lone, idle

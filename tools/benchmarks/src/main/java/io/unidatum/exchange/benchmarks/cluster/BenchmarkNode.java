@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.cluster;
 
 import io.aeron.cluster.service.ClusteredService;
+import io.unidatum.exchange.benchmarks.Flush;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.node.ExchangeNode;
 import io.unidatum.exchange.node.ExchangeNodeContext;
@@ -67,7 +68,7 @@ public final class BenchmarkNode {
         ctx.memberId = settings.count(MEMBER, 0, 0);
         ctx.dataDir = Path.of(settings.word(FOLDER, ""));
         ctx.idleStrategy = IdleStrategies.of(settings.word("IDLE_STRATEGY", IdleStrategies.ADAPTIVE.name()));
-        ctx.fileSyncLevel = settings.count("FILE_SYNC_LEVEL", 0, 0);
+        ctx.fileSyncLevel = Flush.baselineLevel(settings);
         // Disable snapshots, which would slow the exchange but not the echo service.
         ctx.housekeeping.snapshotLogBytes = 0;
         ctx.housekeeping.snapshotIntervalNs = 0;

@@ -84,7 +84,7 @@ public final class PathProgram {
         final Path folder = cleanup.folder(settings, "bench-path");
         final double flush = isDurable ? Flush.medianMicros(folder) : 0;
         final Map<String, String> own = new HashMap<>(Limits.LIFTED);
-        own.putAll(isDurable ? Flush.DURABLE : Map.of());
+        own.putAll(isDurable ? Flush.DURABLE : Flush.baseline(settings));
         final RunningExchange exchange =
                 StartedExchange.start(Distribution.own(), folder, own, cleanup).running();
         Limits.raiseRememberedRequests(exchange);

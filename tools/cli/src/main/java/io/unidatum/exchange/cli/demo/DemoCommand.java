@@ -112,7 +112,7 @@ public final class DemoCommand extends BaseCommand implements UsesRunningSetting
                 record.onSequence(sequence(rest, accounts));
                 checks.addAll(LedgerCheck.run(database, rest, record));
                 if (decoin.isOn()) {
-                    checks.add(new CustodyCheck(decoin.nodeUrl).run(database, custodyTimeout, out));
+                    checks.add(new CustodyCheck(decoin.nodeUrl()).run(database, custodyTimeout, out));
                 }
                 checks.add(allAnswered(record));
                 report(out, record, database, books, checks, elapsedNs);

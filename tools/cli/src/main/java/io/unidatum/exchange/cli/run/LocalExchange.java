@@ -133,7 +133,9 @@ final class LocalExchange {
 
     /** Returns whether to start a DeCoin gate: there are several ledger adapters and no external gate. */
     boolean ownGate() {
-        return options.decoin.isOn() && options.copies.ledgers > 1 && !given.isGiven("DECOIN_GATE_URL");
+        return (ownDevnet() || options.decoin.isOn())
+                && options.copies.ledgers > 1
+                && !given.isGiven("DECOIN_GATE_URL");
     }
 
     boolean testAccounts() {

@@ -155,7 +155,7 @@ public final class Supervisor implements AutoCloseable {
             return;
         }
         final String name = managed.spec().name();
-        updatePidFile(() -> pids.remove(name));
+        updatePidFile(() -> pids.markDead(name));
         final String line = name + " stopped (" + describe(managed.spec(), ended.exitValue()) + ")";
         if (!restart) {
             console.accept(line + "; it is not restarted (RESTART=false). Its log: "

@@ -162,7 +162,7 @@ final class Welcome {
     private String decoin() {
         return exchange.ownDevnet()
                 ? "http://" + exchange.host() + ":" + options.devnet.get().port + "  (development node)"
-                : options.decoin.nodeUrl + (options.decoin.isOn() ? "  (yours)" : "");
+                : options.decoin.isOn() ? options.decoin.nodeUrl() + "  (yours)" : "none";
     }
 
     private String withoutOwnEthereum() {

@@ -92,6 +92,7 @@ class SupervisorTest {
         await().atMost(TIMEOUT).until(() -> !told.isEmpty());
         assertThat(told.get(0)).startsWith("worker stopped (exit code 0); it is not restarted (RESTART=false)");
         assertThat(pids.entries()).doesNotContainKey("worker");
+        assertThat(PidFile.read(folder.resolve("pids")).names()).containsExactly("worker");
         without.close();
     }
 

@@ -51,7 +51,7 @@ public final class ReconcileCommand extends ClusterCommand implements UsesRunnin
         final PrintWriter out = out();
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network);
                 HikariDataSource database = pool();
-                DecoinNodeClient node = decoin.isOn() ? new DecoinNodeClient(decoin.nodeUrl, NODE_TIMEOUT) : null) {
+                DecoinNodeClient node = decoin.isOn() ? new DecoinNodeClient(decoin.nodeUrl(), NODE_TIMEOUT) : null) {
             final Report report =
                     new Reconciler(client::balances, database, node, networks.load(data)).run(!quick, false);
             out.print(report.text());

@@ -52,8 +52,8 @@ record DiskCheck(Path folder, Findings findings) {
         if (level == 0) {
             findings.warn(
                     SYNC,
-                    "FILE_SYNC_LEVEL=0: a power failure of all nodes at once can lose acknowledged orders. Set 1; "
-                            + took);
+                    "FILE_SYNC_LEVEL=0: a power failure of all nodes at once can lose acknowledged orders. "
+                            + "Remove the setting; " + took);
         } else if (medianUs > SLOW_US) {
             findings.warn(SYNC, took + ", and each order waits for it: use a faster disk");
         } else if (medianUs < TOO_QUICK_US) {

@@ -345,7 +345,9 @@ public final class PreflightCommand extends ClusterCommand
         }
         if (parts.contains(HostProcess.LEDGER)) {
             if (decoin.isOn()) {
-                new DecoinCheck(findings).run(decoin.nodeUrl);
+                new DecoinCheck(findings).run(decoin.nodeUrl());
+            } else if (!decoin.isSet()) {
+                new DecoinCheck(findings).runWithoutNode(postgres.connections(data, "preflight"));
             }
             networks.load(data).forEach(each -> new NetworkTrial(each, findings::report).run());
         }

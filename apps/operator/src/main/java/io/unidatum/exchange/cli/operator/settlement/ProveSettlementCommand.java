@@ -85,7 +85,7 @@ public final class ProveSettlementCommand extends BaseCommand implements UsesRun
         if (!verify) {
             return SettlementVerdict.PROVEN;
         }
-        final String node = decoin.nodeUrl.toString().replaceAll("/$", "");
+        final String node = decoin.nodeUrl().toString().replaceAll("/$", "");
         final SettlementVerdict verdict = SettlementVerdict.of(
                 MAPPER.treeToValue(response.body(), TradeProof.class), path -> Health.getPatiently(node + path));
         verdict.lines().forEach(out()::println);

@@ -39,14 +39,18 @@ final class ProcessVerdict {
     }
 
     /** A gateway also calls the exchange degraded if operators have merely closed all markets. */
-    private static boolean isUp(final Health.Response response) {
+    static boolean isUp(final Health.Response response) {
         final String status = response.summary().status();
-        final boolean isOnlyClosed =
-                Set.of("MARKETS_HALTED", "NO_MARKET_LISTED").contains(response.text("code"))
-                        && response.components()
-                                .map(GatewayFindings::of)
-                                .filter(List::isEmpty)
-                                .isPresent();
+        final boolean isOnlyClosed = isClosed(response)
+                && response.components()
+                        .map(GatewayFindings::of)
+                        .filter(List::isEmpty)
+                        .isPresent();
         return status.equals(HealthStatus.UP.name()) || status.equals("healthy") || isOnlyClosed;
+    }
+
+    /** Returns whether a gateway reports that no market is open. */
+    static boolean isClosed(final Health.Response response) {
+        return Set.of("MARKETS_HALTED", "NO_MARKET_LISTED").contains(response.text("code"));
     }
 }

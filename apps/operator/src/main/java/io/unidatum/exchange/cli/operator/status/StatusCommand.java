@@ -6,6 +6,8 @@ import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.running.ProcessNames;
+import io.unidatum.exchange.cli.settings.BackupSettings;
+import io.unidatum.exchange.cli.settings.BackupStatusSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
@@ -20,11 +22,11 @@ import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.health.HeapHealth;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -33,12 +35,13 @@ import picocli.CommandLine.Mixin;
         name = "status",
         description = {
             "Shows the processes that 'run' started, and the state of each.",
-            "Where 'run' started none: those at CLUSTER_HOSTS, GATEWAY_STATUS, MARKET_DATA_STATUS, LEDGER_STATUS and "
-                    + "ACCOUNTS_STATUS, on any hosts."
+            "Where 'run' started none: those at CLUSTER_HOSTS, GATEWAY_STATUS, MARKET_DATA_STATUS, LEDGER_STATUS, "
+                    + "ACCOUNTS_STATUS, VAULT_URL, DECOIN_GATE_URL and BACKUP_STATUS, on any hosts."
         },
         footer = {"", "Exit code 0 if the exchange is healthy, else 1."})
 public final class StatusCommand extends ClusterCommand implements UsesRunningSettings {
     private static final String LINE = "%-14s %8s  %-9s %s%n";
+    private static final String BACKUPS = "backups";
 
     @Mixin
     private GatewaySettings gateway;
@@ -64,6 +67,12 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     @Mixin
     private final ComponentSettings<VaultContext> vault = new ComponentSettings<>(new VaultContext());
 
+    @Mixin
+    private BackupSettings backup;
+
+    @Mixin
+    private BackupStatusSettings backupStatus;
+
     /** Creates the command; picocli injects its options. */
     public StatusCommand() {}
 
@@ -71,8 +80,8 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     public Integer call() {
         final PrintWriter out = out();
         final LocalDataFolder folder = new LocalDataFolder(data.dataDir());
-        final Map<String, ProcessIdentity> living =
-                PidFile.read(folder.pidFile()).liveProcesses();
+        final PidFile pids = PidFile.read(folder.pidFile());
+        final Map<String, ProcessIdentity> living = pids.liveProcesses();
         if (living.isEmpty()) {
             return elsewhere(out, folder);
         }
@@ -83,7 +92,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
                 Health.get("http://" + network.connectHost() + ":" + tls.healthPort(gateway) + "/health");
         out.printf(LINE, "PROCESS", "PID", "STATUS", "");
         final List<String> problems = new ArrayList<>();
-        for (final String name : names(living)) {
+        for (final String name : names(pids)) {
             final ProcessIdentity identity = living.get(name);
             final String pid = identity == null ? "-" : Long.toString(identity.pid());
             if (identity == null) {
@@ -93,28 +102,54 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
                 describe(out, name, pid, health).ifPresent(problems::add);
             }
         }
-        final HealthSummary summary = health.summary();
-        final String reported = summary.status();
-        final String overall = reported.equals("healthy") && !problems.isEmpty() ? "degraded" : reported;
         for (final String finding : health.components().map(GatewayFindings::of).orElse(List.of())) {
             // A finding has the cause, and so replaces the process's own status.
             problems.removeIf(finding::startsWith);
             problems.add(finding);
         }
         out.println();
-        final String reason = summary.reason().isEmpty() ? String.join(", ", problems) : summary.reason();
-        out.println("The exchange is " + (overall.isEmpty() ? "not answering" : overall)
-                + (reason.isEmpty() ? "." : ": " + StatusLines.oneLine(reason) + "."));
-        return overall.equals("healthy") ? 0 : 1;
+        return printVerdict(out, health, problems) ? 0 : 1;
+    }
+
+    /** Prints the last lines, and returns whether the exchange is healthy. */
+    private static boolean printVerdict(
+            final PrintWriter out, final Health.Response gateway, final List<String> problems) {
+        final HealthSummary summary = gateway.summary();
+        String overall = summary.status().isEmpty() ? "not answering" : summary.status();
+        String reason = summary.reason();
+        if (ProcessVerdict.isClosed(gateway)) {
+            out.println("Note: " + reason + ".");
+            reason = "";
+        }
+        if (ProcessVerdict.isUp(gateway)) {
+            overall = problems.isEmpty() ? "healthy" : "degraded";
+        }
+        reason = reason.isEmpty() ? String.join(", ", problems) : reason;
+        out.println("The exchange is " + overall + (reason.isEmpty() ? "." : ": " + StatusLines.oneLine(reason) + "."));
+        return overall.equals("healthy");
     }
 
     private int elsewhere(final PrintWriter out, final LocalDataFolder folder) {
         final StatusLines lines = new StatusLines();
         cluster.members().forEach(member -> lines.add("node-" + member.memberId(), member.status()));
+        if (gatewayStatus.all().isEmpty()) {
+            lines.addUnnamed(ProcessNames.GATEWAY, local(tls.healthPort(gateway)), "GATEWAY_STATUS");
+        }
         lines.addAll(ProcessNames.GATEWAY, gatewayStatus.all());
         lines.addAll(ProcessNames.MARKET_DATA, gateway.marketDataStatus.all());
         lines.addAll(ProcessNames.LEDGER, gateway.ledgerStatus.all());
         lines.addAll(ProcessNames.ACCOUNTS, gateway.accounts());
+        if (ledger.custody.vaultUrl != null) {
+            lines.addUrls(ProcessNames.VAULT, ledger.custody.vaultUrl.all());
+        }
+        if (ledger.settlement.gateUrl != null) {
+            lines.add(ProcessNames.GATE, ledger.settlement.gateUrl.getHost() + ":" + gate.get().statusPort);
+        }
+        backupStatus
+                .endpoints()
+                .ifPresentOrElse(
+                        endpoints -> lines.addAll(BACKUPS, endpoints),
+                        () -> lines.addUnnamed(BACKUPS, local(backup.statusPort), "BACKUP_STATUS"));
         if (!lines.anyResponds()) {
             out.println("No exchange runs in DATA_DIR=" + folder.root() + ", and none answers at "
                     + String.join(
@@ -140,8 +175,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         final boolean isCopy = dash > 0 && name.substring(dash + 1).matches("[0-9]+");
         final int copy = isCopy ? Integer.parseInt(name.substring(dash + 1)) : 0;
         final String part = isCopy ? name.substring(0, dash) : name;
-        final Optional<Health.Response> own =
-                statusPort(part, copy).map(port -> Health.of(network.connectHost() + ":" + port));
+        final Optional<Health.Response> own = statusPort(part, copy).map(port -> Health.of(local(port)));
         final HealthSummary component = own.isEmpty() || part.equals(ProcessNames.GATEWAY)
                 ? reportedBy(own.orElse(firstGateway), part.equals(ProcessNames.DEVNET) ? "decoin" : part)
                 : own.get().summary();
@@ -185,33 +219,16 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
         return status.isEmpty() ? "DOWN" : status;
     }
 
-    private List<String> names(final Map<String, ProcessIdentity> living) {
-        final List<String> names = new ArrayList<>(ProcessNames.all());
-        names.removeIf(name -> !living.containsKey(name) && !isAlwaysThere(name));
-        living.keySet().stream()
-                .filter(name -> !names.contains(name) && !name.equals(PidFile.LAUNCHER))
-                .forEach(names::add);
-        return names;
+    /** Returns the processes that the launcher has started, whether or not they still run, in display order. */
+    private static List<String> names(final PidFile pids) {
+        final List<String> started = pids.names();
+        return Stream.concat(ProcessNames.all().stream().filter(started::contains), started.stream())
+                .distinct()
+                .filter(name -> !name.equals(PidFile.LAUNCHER))
+                .toList();
     }
 
-    private boolean isAlwaysThere(final String name) {
-        if (name.startsWith("node-")) {
-            return Integer.parseInt(name.substring("node-".length()))
-                    < cluster.members().size();
-        }
-        return switch (name) {
-            case ProcessNames.GATEWAY, ProcessNames.MARKET_DATA, ProcessNames.LEDGER -> true;
-            case ProcessNames.ACCOUNTS ->
-                gateway.accounts().contains(network.connectHost() + ":" + accounts.get().port);
-            case ProcessNames.VAULT ->
-                ledger.custody.vaultUrl != null
-                        && ledger.custody.vaultUrl.all().stream().anyMatch(url -> isOwn(url, vault.get().port));
-            case ProcessNames.GATE -> isOwn(ledger.settlement.gateUrl, gate.get().port);
-            default -> false;
-        };
-    }
-
-    private boolean isOwn(final URI url, final int port) {
-        return url != null && network.connectHost().equals(url.getHost()) && url.getPort() == port;
+    private String local(final int port) {
+        return network.connectHost() + ":" + port;
     }
 }

@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.node.standby.StandbyHealth;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthStatus;
@@ -11,6 +10,7 @@ import io.unidatum.exchange.runtime.health.HeapHealth;
 import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,8 @@ final class StatusLines {
 
     private final List<Line> lines = new ArrayList<>();
 
-    private record Line(String name, String endpoint, Health.Response response) {
+    /** One process. {@code advice} is shown if it does not respond. */
+    private record Line(String name, String endpoint, Health.Response response, String advice) {
         boolean isNode() {
             return name.startsWith("node-");
         }
@@ -35,13 +36,27 @@ final class StatusLines {
     }
 
     void add(final String name, final String endpoint) {
-        lines.add(new Line(name, endpoint, Health.of(endpoint)));
+        lines.add(new Line(name, endpoint, Health.of(endpoint), ""));
+    }
+
+    /** Adds a process whose address is not set, and which can therefore be sought only on this machine. */
+    void addUnnamed(final String name, final String endpoint, final String setting) {
+        lines.add(new Line(name, endpoint, Health.of(endpoint), ": start it, or set " + setting + " to its address"));
+    }
+
+    /** Adds the instances of a process by their host:port. */
+    void addAll(final String name, final List<String> endpoints) {
+        addUrls(
+                name,
+                endpoints.stream().map(each -> URI.create("http://" + each)).toList());
     }
 
     /** Adds the instances of a process. All but the first have their index appended to the name. */
-    void addAll(final String name, final List<String> endpoints) {
-        for (int i = 0; i < endpoints.size(); i++) {
-            add(i == 0 ? name : name + "-" + i, endpoints.get(i));
+    void addUrls(final String name, final List<URI> urls) {
+        for (int i = 0; i < urls.size(); i++) {
+            final URI url = urls.get(i);
+            final Health.Response response = Health.get(url.resolve("/health").toString());
+            lines.add(new Line(i == 0 ? name : name + "-" + i, url.getAuthority(), response, ""));
         }
     }
 
@@ -55,12 +70,7 @@ final class StatusLines {
         for (final Line line : lines) {
             final Health.Response response = line.response();
             final String status = response.summary().status();
-            out.printf(
-                    LINE,
-                    line.name(),
-                    line.endpoint(),
-                    status.isEmpty() ? "DOWN" : status,
-                    response.code() == 0 || line.isNode() ? ofNode(response) : ofOtherProcess(response));
+            out.printf(LINE, line.name(), line.endpoint(), status.isEmpty() ? "DOWN" : status, details(line));
         }
         final List<String> problems = new ArrayList<>();
         lines.forEach(
@@ -72,9 +82,6 @@ final class StatusLines {
         out.println();
         if (lines.stream().anyMatch(Line::isTooOld)) {
             out.println(UpgradeWindow.ADVICE + ".");
-        }
-        if (lines.stream().noneMatch(line -> line.name().equals(ProcessNames.GATEWAY))) {
-            out.println("No gateway was asked, because GATEWAY_STATUS is not set.");
         }
         if (!isHealthy) {
             out.println("Problems: " + String.join(", ", problems) + ".");
@@ -92,11 +99,21 @@ final class StatusLines {
         return allServe && hasLeader() ? "not healthy, but all its processes are serving" : "not healthy";
     }
 
+    private static String details(final Line line) {
+        if (line.response().code() == 0) {
+            return "does not answer" + line.advice();
+        }
+        return line.isNode() ? ofNode(line.response()) : ofOtherProcess(line.response());
+    }
+
     /** A gateway can be degraded while every process is UP, so its line says which component it objects to. */
     private static String ofOtherProcess(final Health.Response response) {
         final List<String> parts = new ArrayList<>();
         parts.add(of(response.summary()) + causes(response));
         response.components().map(GatewayFindings::of).ifPresent(parts::addAll);
+        if (!response.text("newest").isEmpty()) {
+            parts.add("newest backup: " + response.text("newest"));
+        }
         parts.removeIf(String::isEmpty);
         return oneLine(String.join("; ", parts));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -65,9 +66,27 @@ class CapacityActionTest {
             assertThat(exchange(1, "admin encoding-version 11")).contains("do not know encoding version 11");
 
             exchange(0, "status");
+            assertStatusAsksVaultGateAndBackups(others.port());
             isStarved = true;
             assertThat(exchange(1, "status")).contains("not healthy");
         }
+    }
+
+    private void assertStatusAsksVaultGateAndBackups(final int livePort) {
+        final int deadPort = FreePorts.contiguous(1);
+        final String dead = "127.0.0.1:" + deadPort;
+
+        assertThat(exchange(1, "status --vault-url http://127.0.0.1:" + livePort + ",http://" + dead))
+                .containsPattern("vault +\\S+ +UP")
+                .contains("Problems: vault-1 does not answer.");
+        assertThat(exchange(1, "status --decoin-gate-url http://127.0.0.1:1 --decoin-gate-status-port " + deadPort))
+                .contains("Problems: decoin-gate does not answer.");
+        assertThat(exchange(1, "status --backup-status " + dead)).contains("Problems: backups does not answer.");
+        assertThat(exchange(0, "status --backup-status none")).doesNotContain("backups");
+
+        final String named = environment.remove("BACKUP_STATUS");
+        assertThat(exchange(1, "status --backup-status-port " + deadPort)).contains("or set BACKUP_STATUS");
+        environment.put("BACKUP_STATUS", named);
     }
 
     private record OtherHealth(HealthStatus status, HeapHealth heap) implements ComponentHealth {}
@@ -86,7 +105,7 @@ class CapacityActionTest {
                 "CLUSTER_BASE_PORT", Integer.toString(cluster.members().get(0).firstPort()));
         environment.put("OPERATOR_KEY_FILE", folder.resolve("operator.key").toString());
         environment.put("DATA_DIR", folder.toString());
-        for (final String name : List.of("GATEWAY_STATUS", "MARKET_DATA_STATUS", "LEDGER_STATUS")) {
+        for (final String name : List.of("GATEWAY_STATUS", "MARKET_DATA_STATUS", "LEDGER_STATUS", "BACKUP_STATUS")) {
             environment.put(name, "127.0.0.1:" + others.port());
         }
     }
