@@ -2365,12 +2365,13 @@ components:
       properties:
         asset: {type: string}
         network: {type: string}
-        address: {type: string, description: "Empty in the entry that sums a network's addresses beyond its 5,000 largest"}
+        address: {type: string, description: "Empty in the entry that sums an asset's smallest addresses, beyond a network's 5,000 listed ones"}
         addresses: {type: integer, format: int64, description: "Only in that entry: the number of addresses in the sum"}
         amount: {type: string}
-        height: {type: integer, format: int64, description: "Of the block after which the address had the amount"}
+        height: {type: integer, format: int64, description: "Of the block after which the address had at least the amount"}
         signature: {type: string, nullable: true, description: "Null if the key is not online, or beyond a network's 200 largest addresses"}
         public_key: {type: string, description: "On DeCoin"}
+        transaction_id: {type: string, description: "In place of an address: the transaction in that block which has paid withdrawals that are still owed"}
     BalanceProof:
       type: object
       required: [number, statement, signature, account, assets]

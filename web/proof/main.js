@@ -92,7 +92,7 @@ function totals(statement, { statement: signed, signature }, common) {
     ...(common?.unreachable_networks ?? []).map((network) => remark(t`The exchange could not read its reserves on ${network}.`)),
     details(t`Signed statement`, h('pre', {}, `${signed}\n${signature}`)),
     ...(reserves?.length ? [details(t`Addresses and their signatures`, h('pre', {}, common.reserves_message), ...reserves.map((each) =>
-      h('pre', {}, [t`${showIn(each.amount, each.asset)} ${each.asset} on ${each.network}, block ${each.height}`, each.address, each.signature ?? t`no signature`].join('\n'))))] : []),
+      h('pre', {}, [t`${showIn(each.amount, each.asset)} ${each.asset} on ${each.network}, block ${each.height}`, each.transaction_id ?? each.address, each.signature ?? t`no signature`].join('\n'))))] : []),
   ];
 }
 

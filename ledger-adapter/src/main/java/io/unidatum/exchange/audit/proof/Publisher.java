@@ -11,7 +11,7 @@ import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
+import io.unidatum.exchange.network.ethereum.EthereumBalances;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.proof.SigningRequest;
 import io.unidatum.exchange.network.proof.SigningRequest.Holder;
@@ -54,7 +54,7 @@ final class Publisher {
     private final Database writing;
     private final VaultClient vault;
     private final TransferSigner decoin;
-    private final Map<URI, EthereumPayments> nodes = new HashMap<>();
+    private final Map<URI, EthereumBalances> nodes = new HashMap<>();
     private Liabilities liabilities = Liabilities.NONE;
     private LiabilitiesBuilder builder;
 
@@ -72,6 +72,10 @@ final class Publisher {
     Edition publish() throws SQLException, NodeException {
         final Instant time = updateLiabilities();
         final List<String> unreachable = new ArrayList<>();
+        final List<PaymentInFlight> payments = new ArrayList<>();
+        for (final NetworkSettings network : context.custody.networks) {
+            payments.addAll(PaymentInFlight.on(network.name(), reading));
+        }
         final List<Reserve> reserves = onNetworks(unreachable);
         final List<Holder> holders = signers(reserves);
         final Statement statement = statement(time);
@@ -83,6 +87,7 @@ final class Publisher {
             final int signer = holders.indexOf(reserve.holder());
             shown.add(json(reserve, signer < 0 ? null : signed.holders().get(signer)));
         }
+        payments.forEach(payment -> shown.add(json(payment)));
         if (decoin != null) {
             final List<Reserve> wallets = Reserve.onDecoin(reading);
             final Set<Holder> signers = Set.copyOf(signers(wallets));
@@ -160,7 +165,7 @@ final class Publisher {
         NodeException failure = null;
         for (final URI url : network.nodes()) {
             try {
-                return Reserve.onEthereum(network, nodes.computeIfAbsent(url, EthereumPayments::new), reading);
+                return EvmReserves.read(network, nodes.computeIfAbsent(url, EthereumBalances::new), reading);
             } catch (final NodeException ex) {
                 failure = ex;
             }
@@ -190,6 +195,14 @@ final class Publisher {
         final byte[] message = Statement.reservesMessage(statement).getBytes(US_ASCII);
         final Map<String, Object> json = json(reserve, HEX.formatHex(decoin.sign(reserve.decoinKey(), message)));
         json.put("public_key", HEX.formatHex(key));
+        return json;
+    }
+
+    private static Map<String, Object> json(final PaymentInFlight payment) {
+        final Holder nobody = new Holder(payment.network(), "", false, 0);
+        final Map<String, Object> json =
+                json(new Reserve(nobody, payment.asset(), payment.amount(), payment.height(), 1, null), null);
+        json.put("transaction_id", payment.transactionId());
         return json;
     }
 

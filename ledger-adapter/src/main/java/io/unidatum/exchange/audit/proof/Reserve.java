@@ -4,9 +4,6 @@ import io.unidatum.exchange.decoin.node.KeyPath;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.network.address.Addresses;
-import io.unidatum.exchange.network.ethereum.EthereumPayments;
 import io.unidatum.exchange.network.proof.SigningRequest.Holder;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -14,7 +11,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -52,11 +48,17 @@ record Reserve(Holder holder, String asset, BigDecimal amount, long height, long
               GROUP BY wallet_id) changes USING (wallet_id)
             WHERE confirmed > coalesce(moved, 0)""";
 
-    private static final String HEIGHT = "SELECT next_height - 1 FROM network_scans WHERE network = ?";
+    /** Deposits that are not credited are in no liability, so they do not count. */
     private static final String COINS = """
-            SELECT address, sum(units) AS units, next_height - 1 AS height, account_id AS key
-            FROM network_coins JOIN network_scans USING (network)
-            WHERE network = ? AND spent_height IS NULL GROUP BY 1, 3, 4""";
+            SELECT address, units - coalesce(uncredited, 0) AS units, next_height - 1 AS height, account_id AS key
+            FROM (SELECT network, address, account_id, sum(units) AS units FROM network_coins
+                WHERE network = ? AND spent_height IS NULL GROUP BY 1, 2, 3) coins
+              JOIN network_scans USING (network)
+              LEFT JOIN (SELECT network, address, sum(units) AS uncredited FROM network_deposits n
+                WHERE state <> 'credited' AND state IN ('seen', 'small', 'due', 'unclaimed')
+                  AND NOT EXISTS (SELECT FROM deposits l WHERE l.deposit_id = n.deposit_id OFFSET 0)
+                GROUP BY 1, 2) pending USING (network, address)
+            WHERE units > coalesce(uncredited, 0)""";
 
     static List<Reserve> onDecoin(final Database database) throws SQLException {
         return database.transact(connection -> Sql.list(
@@ -86,29 +88,7 @@ record Reserve(Holder holder, String asset, BigDecimal amount, long height, long
                 network.name()));
     }
 
-    /** Reads only the hot wallets and the cold address, since deposits are swept into them. */
-    static List<Reserve> onEthereum(final NetworkSettings network, final EthereumPayments node, final Database database)
-            throws SQLException, NodeException {
-        final long height = database.transact(connection -> Sql.number(connection, HEIGHT, network.name()));
-        final List<String> addresses = new Addresses(network).all();
-        final List<Reserve> reserves = new ArrayList<>();
-        for (int index = 0; index < addresses.size(); index++) {
-            final Holder holder = new Holder(network.name(), addresses.get(index), false, index);
-            // The cold address may be one of the wallets.
-            if (addresses.indexOf(holder.address()) < index) {
-                continue;
-            }
-            for (final NetworkAsset asset : network.assets()) {
-                final BigDecimal amount = listed(asset, node.balance(holder.address(), asset, height));
-                if (amount.signum() > 0) {
-                    reserves.add(new Reserve(holder, asset.asset(), amount, height, 1, null));
-                }
-            }
-        }
-        return reserves;
-    }
-
-    private static BigDecimal listed(final NetworkAsset asset, final BigInteger units) {
+    static BigDecimal listed(final NetworkAsset asset, final BigInteger units) {
         return asset.whole(units).setScale(Decimal8.DECIMALS, RoundingMode.DOWN);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.fixtures.chains.Anvil;
+import io.unidatum.exchange.fixtures.chains.ScriptedNode;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
@@ -31,6 +32,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -244,6 +246,120 @@ class PublisherTest {
 
         execute("UPDATE assets SET scale = CASE name WHEN 'USD' THEN 1000000 ELSE 1 END");
         assertThat(amounts(publisher.publish())).containsExactly("2.50000012 USD");
+    }
+
+    @Test
+    @Slow
+    void shouldCountWhatIsCreditedAndStillAtADepositAddress(@TempDir final Path folder) throws Exception {
+        try (EthereumDevnet anvil = Anvil.launch()) {
+            final NetworkSettings ethereum = TestNetwork.settings(List.of(anvil.url()), TestNetwork.PAYING);
+            final Addresses own = new Addresses(ethereum);
+            anvil.mint(own.wallets().get(0), BigInteger.valueOf(9_000_000));
+            anvil.mint(own.deposit(1001), BigInteger.valueOf(8_000_000));
+            anvil.mint(own.deposit(1003), BigInteger.valueOf(4_000_000));
+            anvil.mint(own.deposit(1004), BigInteger.valueOf(6_000_000));
+            anvil.pay(own.deposit(1001), BigInteger.TEN.pow(18));
+            scan(ethereum);
+            deposit(own, 1001, "ETH", 1_000_000_000_000_000_000L, "credited", null);
+            deposit(own, 1001, "USD", 5_000_000, "credited", null);
+            deposit(own, 1001, "USD", 3_000_000, "unclaimed", null);
+            // The first sweep is in a block, but not marked yet. The second is in a block that has not been read.
+            deposit(own, 1002, "USD", 9_000_000, "credited", null);
+            deposit(own, 1003, "USD", 4_000_000, "credited", 1_000L);
+            deposit(own, 1004, "USD", 6_000_000, "seen", null);
+            try (TestVault vault = new TestVault(TestNetwork.SEED, ethereum, folder.resolve("signed"))) {
+                context.custody.vaultUrl = UrlList.of(vault.url());
+                context.custody.vaultSecret = TestVault.SECRET;
+
+                assertThat(new Publisher(context, source, Term.unfenced())
+                                .publish()
+                                .reserves())
+                        .allMatch(each -> each.get("signature") != null)
+                        .map(each -> tuple(each.get("address"), each.get("amount"), each.get("asset")))
+                        .containsExactlyInAnyOrder(
+                                tuple(own.wallets().get(0), "9", "USD"),
+                                tuple(own.deposit(1001), "1", "ETH"),
+                                tuple(own.deposit(1001), "5", "USD"),
+                                tuple(own.deposit(1003), "4", "USD"));
+            }
+        }
+    }
+
+    @Test
+    @Slow
+    void shouldAskTheNodeOnlyForLargeDepositAddressesAndThoseThatHaveSent() throws Exception {
+        final ScriptedNode.Script twoDollars =
+                (method, parameters, out) -> ScriptedNode.print(out, "\"0x%064x\"".formatted(2_000_000));
+        try (ScriptedNode node = new ScriptedNode(twoDollars, Duration.ZERO)) {
+            context.custody.networks = List.of(TestNetwork.settings(List.of(node.url()), ""));
+            execute("""
+                    INSERT INTO network_scans VALUES ('ethereum', '', 11);
+                    INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset,
+                      units, amount, block_height, state)
+                    SELECT sha256(n::text::bytea), 'ethereum', n, '0x' || lpad(n::text, 40, '0'), n, 'USD', 3000000, 1,
+                      5, 'credited' FROM generate_series(1, 2600) n;
+                    INSERT INTO network_flows (network, transaction_id, asset, block_height, cost, deposit_address)
+                    SELECT 'ethereum', n, 'ETH', height, 1, '0x' || lpad(n::text, 40, '0')
+                    FROM (VALUES (301, 4), (302, 10), (303, 11), (2600, 10)) sent (n, height);
+                    INSERT INTO reconciliation_addresses VALUES ('ethereum', 'USD', 304, 1000000, 5),
+                      ('ethereum', 'USD', 305, 0, 4)""");
+
+            final Edition edition = new Publisher(context, source, Term.unfenced()).publish();
+
+            // The network's two assets share the limits of 200 and 5,000 addresses.
+            assertThat(node.calls()).isEqualTo(101);
+            assertThat(amounts(edition).subList(99, 101)).containsExactly("2 USD", "3 USD");
+            assertThat(amounts(edition).subList(300, 305)).containsExactly("3 USD", "2 USD", "3 USD", "1 USD", "3 USD");
+            assertThat(amounts(edition)).hasSize(2_501).last().isEqualTo("297 USD");
+            assertThat(edition.reserves().get(2_500))
+                    .containsEntry("address", "")
+                    .containsEntry("addresses", 99L);
+        }
+    }
+
+    @Test
+    void shouldCountAPaymentThatIsStillOwedButNoCoinThatIsNotCredited() throws Exception {
+        context.custody.networks = List.of(TestNetwork.bitcoin(URI.create("http://127.0.0.1:1"), ""));
+        execute("""
+                INSERT INTO network_scans VALUES ('bitcoin', '', 11);
+                INSERT INTO network_coins VALUES ('bitcoin', 'a:0', 'a', 1001, 500000000, false, 1, NULL),
+                  ('bitcoin', 'b:0', 'a', 1001, 200000000, false, 10, NULL);
+                INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset, units,
+                  amount, block_height, state)
+                VALUES (sha256('b'), 'bitcoin', 'b', 'a', 1001, 'BTC', 200000000, 1, 10, 'seen');
+                INSERT INTO withdrawals (withdrawal_id, account_id, asset_id, amount, fee, address, state,
+                  requested_sequence, requested_at, request_id, actor)
+                SELECT id, 1001, 5, id * 100000000, 0, 'x', CASE id WHEN 3 THEN 2 ELSE 1 END, id, now(),
+                  gen_random_uuid(), 0 FROM generate_series(1, 4) id;
+                INSERT INTO network_payouts VALUES (1, 'bitcoin', '{replaced,mined}'), (2, 'bitcoin', '{mined}'),
+                  (3, 'bitcoin', '{confirmed}'), (4, 'bitcoin', '{sent}');
+                INSERT INTO network_flows (network, transaction_id, asset, block_height, paid)
+                VALUES ('bitcoin', 'mined', 'BTC', 10, 300000000), ('bitcoin', 'confirmed', 'BTC', 8, 300000000)""");
+
+        assertThat(new Publisher(context, source, Term.unfenced()).publish().reserves())
+                .map(each -> tuple(each.get("address"), each.get("transaction_id"), each.get("amount")))
+                .containsExactly(tuple("a", null, "5"), tuple("", "mined", "3"));
+    }
+
+    private void scan(final NetworkSettings network) throws Exception {
+        context.custody.networks = List.of(network);
+        final long height = NetworkFile.open(network).get(0).head().height();
+        execute("INSERT INTO network_scans VALUES ('ethereum', '', " + (height + 1) + ")");
+    }
+
+    private void deposit(
+            final Addresses own,
+            final int account,
+            final String asset,
+            final long units,
+            final String state,
+            final Long sweptHeight)
+            throws SQLException {
+        execute("""
+                INSERT INTO network_deposits (deposit_id, network, transaction_id, address, account_id, asset, units,
+                  amount, block_height, state, swept_height)
+                VALUES (sha256(gen_random_uuid()::text::bytea), 'ethereum', '', '%s', %d, '%s', %d, 1, 1, '%s', %d)
+                """.formatted(own.deposit(account), account, asset, units, state, sweptHeight));
     }
 
     private static List<String> amounts(final Edition edition) {

@@ -174,7 +174,7 @@ class ProofOfReservesTest {
         assertThat(message).endsWith(Statement.hash(newest.path("statement").asText()));
         assertThat(newest.path("reserves").toString()).contains("decoin");
         assertThat(newest.path("reserves")).allSatisfy(reserve -> {
-            assertThat(reserve.path("signature").isTextual()).isTrue();
+            assertThat(reserve.path("signature").isTextual()).isNotEqualTo(reserve.has("transaction_id"));
             // The development wallets' USD total does not fit in 64 bits.
             assertThat(reserve.path("amount").asText()).matches("[0-9.]+").isNotEqualTo("92233720368.54775807");
             if (reserve.has("public_key")) {
