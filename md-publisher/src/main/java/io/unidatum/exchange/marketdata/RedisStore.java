@@ -9,8 +9,8 @@ import io.lettuce.core.TransactionResult;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.resource.DefaultClientResources;
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.runtime.RedisAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RedisStore implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final int THREADS = 2;
     private static final int MARKETS_PER_READ = 16;
     private static final int KEYS_PER_MARKET = 3;
     private static final Logger LOG = LoggerFactory.getLogger(RedisStore.class);
@@ -68,10 +67,7 @@ final class RedisStore implements AutoCloseable {
      * @throws RedisException if the connection fails or takes longer than two seconds.
      */
     static RedisStore connect(final MarketDataContext context) {
-        final ClientResources resources = DefaultClientResources.builder()
-                .ioThreadPoolSize(THREADS)
-                .computationThreadPoolSize(THREADS)
-                .build();
+        final ClientResources resources = RedisAddress.resources().build();
         final RedisClient client = RedisClient.create(resources, context.redis.uri(TIMEOUT));
         client.setOptions(context.redis
                 .options()

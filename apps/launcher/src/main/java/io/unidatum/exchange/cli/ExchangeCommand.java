@@ -41,6 +41,7 @@ import io.unidatum.exchange.cli.process.WitnessCommand;
 import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.runtime.http.HostLookups;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,7 @@ public final class ExchangeCommand implements Runnable {
 
     /** Runs the command that the arguments name and ends the process with its exit code. */
     public static void main(final String[] args) {
+        HostLookups.configureProcess();
         System.exit(execute(System.getenv(), args));
     }
 

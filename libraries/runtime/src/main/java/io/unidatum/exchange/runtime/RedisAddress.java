@@ -3,6 +3,8 @@ package io.unidatum.exchange.runtime;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
+import io.lettuce.core.resource.ClientResources;
+import io.netty.resolver.DefaultAddressResolverGroup;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.List;
  */
 public record RedisAddress(
         List<String> endpoints, String master, Login login, Login sentinelLogin, boolean tls, String caFile) {
+    private static final int MIN_THREADS = 2;
+
     /**
      * The credentials for a server or a sentinel.
      *
@@ -80,6 +84,17 @@ public record RedisAddress(
             uri.withSentinelMasterId(master);
         }
         return login.applyTo(uri).withSsl(tls).withTimeout(timeout).build();
+    }
+
+    /**
+     * Returns a builder of a client's threads, which the caller must shut down. They use the system's resolver, because
+     * Netty's DNS client keeps a UDP socket open on all addresses.
+     */
+    public static ClientResources.Builder resources() {
+        return ClientResources.builder()
+                .ioThreadPoolSize(MIN_THREADS)
+                .computationThreadPoolSize(MIN_THREADS)
+                .addressResolverGroup(DefaultAddressResolverGroup.INSTANCE);
     }
 
     /** Returns a client options builder with the trusted CA certificates set. */

@@ -23,11 +23,14 @@ import io.unidatum.exchange.driver.stream.WsConnection;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -241,6 +244,19 @@ class WholeSystemTest {
     void shouldExportEveryMetricThatAlertsAndDashboardsUse() {
         await().atMost(SOON).untilAsserted(() -> assertThat(ObservedMetrics.missingIn(exchange.metrics()))
                 .isEmpty());
+    }
+
+    @Test
+    @Order(4)
+    void shouldOpenSocketsOnlyOnBindHost() throws IOException {
+        final Map<String, Set<String>> addresses = new TreeMap<>();
+        for (final Map.Entry<String, Long> process : exchange.processes().all().entrySet()) {
+            addresses.put(process.getKey(), OpenSockets.localAddresses(process.getValue()));
+        }
+
+        assertThat(addresses).containsKeys("node-0", "market-data", "ledger", "redis", "postgres");
+        assertThat(addresses.get("node-0")).isNotEmpty();
+        assertThat(addresses).allSatisfy((name, own) -> assertThat(own).as(name).isSubsetOf(exchange.host()));
     }
 
     @Test

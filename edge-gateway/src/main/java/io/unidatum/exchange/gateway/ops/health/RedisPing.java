@@ -18,7 +18,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Pings Redis over a connection that reconnects automatically. Only one thread at a time may use it. */
 final class RedisPing implements AutoCloseable {
-    private static final int MIN_THREADS = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** A TLS handshake can take seconds on a busy machine. The probe applies its own, shorter timeout. */
@@ -34,9 +33,7 @@ final class RedisPing implements AutoCloseable {
     private volatile StatefulRedisConnection<String, String> silent;
 
     RedisPing(final RedisAddress address) {
-        resources = ClientResources.builder()
-                .ioThreadPoolSize(MIN_THREADS)
-                .computationThreadPoolSize(MIN_THREADS)
+        resources = RedisAddress.resources()
                 .reconnectDelay(Delay.constant(Duration.ofMillis(500)))
                 .build();
         uri = address.uri(CONNECT_TIMEOUT);

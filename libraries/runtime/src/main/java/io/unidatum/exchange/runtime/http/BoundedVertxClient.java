@@ -10,11 +10,11 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * A Vert.x HTTP client with the same limits as {@link BoundedHttpClient}. The JDK's client cannot take its place: it
@@ -26,9 +26,12 @@ import java.util.function.Function;
  * call completes on the context that made it.
  */
 public final class BoundedVertxClient {
+    private static final Pattern IPV4_ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+
     private final Vertx vertx;
     private final HttpClient http;
     private final int maxBytes;
+    private final HostLookups lookups;
 
     /** A complete response, whatever its status. */
     public record Response(int status, Buffer body) {}
@@ -39,7 +42,17 @@ public final class BoundedVertxClient {
     /** Creates a client that limits each response body to {@code maxBytes}. */
     public BoundedVertxClient(
             final Vertx vertx, final HttpClientOptions options, final PoolOptions pool, final int maxBytes) {
+        this(vertx, options, pool, maxBytes, HostLookups.SYSTEM);
+    }
+
+    BoundedVertxClient(
+            final Vertx vertx,
+            final HttpClientOptions options,
+            final PoolOptions pool,
+            final int maxBytes,
+            final HostLookups lookups) {
         this.vertx = vertx;
+        this.lookups = lookups;
         this.maxBytes = maxBytes;
         http = vertx.createHttpClient(options, pool);
     }
@@ -100,18 +113,17 @@ public final class BoundedVertxClient {
     }
 
     /**
-     * Resolves the host for each call, from a cache that obeys the time to live. Vert.x's client would keep an address
-     * for five minutes, and so miss a pod that has restarted with a new one.
+     * Resolves the host for each call. Vert.x's client would block its event loop for that, then keep the address for
+     * five minutes, and so miss a pod that has restarted with a new one.
      *
      * @return a future that belongs to a Vert.x context, so that its handlers never run on the caller's own thread.
      */
     private Future<HttpClientRequest> connect(final RequestOptions options) {
-        if (options.getServer() != null) {
+        if (options.getServer() != null
+                || IPV4_ADDRESS.matcher(options.getHost()).matches()) {
             return http.request(options);
         }
-        return ((VertxInternal) vertx)
-                .nameResolver()
-                .resolve(options.getHost())
+        return Future.fromCompletionStage(lookups.lookUp(options.getHost()), vertx.getOrCreateContext())
                 .compose(address ->
                         http.request(options.setServer(ServerAddresses.literal(address, options.getPort()))));
     }

@@ -10,14 +10,12 @@ import io.unidatum.exchange.testing.StallingServer.Mode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -37,14 +35,16 @@ class BoundedVertxClientTest {
 
     private static Vertx vertx;
 
-    private final BoundedVertxClient client =
-            new BoundedVertxClient(vertx, new HttpClientOptions(), new PoolOptions().setHttp1MaxSize(1), 100_000);
+    private final BoundedVertxClient client = new BoundedVertxClient(
+            vertx,
+            new HttpClientOptions(),
+            new PoolOptions().setHttp1MaxSize(1),
+            100_000,
+            new HostLookups(host -> InetAddress.getLoopbackAddress()));
 
     @BeforeAll
     static void start() {
-        vertx = Vertx.vertx(new VertxOptions()
-                .setAddressResolverOptions(
-                        new AddressResolverOptions().setHostsValue(Buffer.buffer("127.0.0.1 " + CONTAINER))));
+        vertx = Vertx.vertx();
     }
 
     @AfterAll

@@ -1,83 +1,81 @@
 package io.unidatum.exchange.runtime.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.runtime.http.BoundedVertxClient.Response;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.datagram.DatagramPacket;
-import io.vertx.core.datagram.DatagramSocket;
-import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.PoolOptions;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests a server that keeps its name but changes its address, as a restarted pod does. */
+@Timeout(120)
 class MovedServerTest {
-    private static final int DNS_HEADER_LENGTH = 12;
-    private static final int TYPE_AND_CLASS_LENGTH = 4;
-
-    /** The flags and counts of a response with one question and one answer. */
-    private static final byte[] ONE_ANSWER = HexFormat.of().parseHex("85800001000100000000");
-
-    /** An A record of the question's name that lives for a second, without the last byte of its address 127.0.0.x. */
-    private static final byte[] RECORD = HexFormat.of().parseHex("c00c000100010000000100047f0000");
-
-    private final Vertx servers = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-    private final DatagramSocket nameServer = servers.createDatagramSocket()
-            .handler(this::answer)
-            .listen(0, "127.0.0.1")
-            .await();
-    private final Vertx vertx = Vertx.vertx(new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setAddressResolverOptions(new AddressResolverOptions()
-                    .addServer("127.0.0.1:" + nameServer.localAddress().port())));
-    private volatile byte lastAddressByte = 1;
+    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    private final int port = vertx.createHttpServer()
+            .requestHandler(
+                    request -> request.response().end(request.localAddress().hostAddress()))
+            .listen(0)
+            .await()
+            .actualPort();
+    private final BoundedVertxClient client = new BoundedVertxClient(
+            vertx, new HttpClientOptions(), new PoolOptions(), 100, new HostLookups(this::resolve));
+    private final CompletableFuture<String> slowAddress = new CompletableFuture<>();
+    private final AtomicInteger slowLookups = new AtomicInteger();
+    private volatile String address = "127.0.0.1";
 
     @AfterEach
     void stop() {
         vertx.close().await();
-        servers.close().await();
     }
 
     @Test
     void shouldFollowTheNameWhileCallsGoOn() {
-        final HttpServer server = servers.createHttpServer()
-                .requestHandler(
-                        request -> request.response().end(request.localAddress().hostAddress()))
-                .listen(0)
-                .await();
-        final BoundedVertxClient client =
-                new BoundedVertxClient(vertx, new HttpClientOptions(), new PoolOptions(), 100);
-        final String url = "http://ledger.exchange.test.:" + server.actualPort();
-        assertThat(reachedAddress(client, url)).isEqualTo("127.0.0.1");
+        assertThat(call("ledger").await().body()).hasToString("127.0.0.1");
 
-        lastAddressByte = 2;
+        address = null;
+        assertThatThrownBy(call("ledger")::await)
+                .isInstanceOf(NotSentException.class)
+                .hasCauseInstanceOf(UnknownHostException.class);
 
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(reachedAddress(client, url)).isEqualTo("127.0.0.2"));
+        address = "127.0.0.2";
+        assertThat(call("ledger").await().body()).hasToString("127.0.0.2");
     }
 
-    private static String reachedAddress(final BoundedVertxClient client, final String url) {
-        return client.get(url, Duration.ofMinutes(1)).await().body().toString();
+    @Test
+    void shouldServeOtherNamesWhileALookupHangs() {
+        final List<Future<Response>> waiting = List.of(call("slow"), call("slow"));
+
+        assertThat(call("ledger").await().body()).hasToString("127.0.0.1");
+
+        slowAddress.complete("127.0.0.2");
+        assertThat(waiting).allSatisfy(call -> assertThat(call.await().body()).hasToString("127.0.0.2"));
+        assertThat(slowLookups).hasValue(1);
     }
 
-    private void answer(final DatagramPacket packet) {
-        final Buffer query = packet.data();
-        int endOfName = DNS_HEADER_LENGTH;
-        while (query.getByte(endOfName) != 0) {
-            endOfName += query.getByte(endOfName) + 1;
+    private Future<Response> call(final String host) {
+        return client.get("http://" + host + ":" + port, Duration.ofMinutes(1));
+    }
+
+    private InetAddress resolve(final String host) throws UnknownHostException {
+        if (host.equals("slow")) {
+            slowLookups.incrementAndGet();
+            return InetAddress.getByName(slowAddress.join());
         }
-        final Buffer response = query.getBuffer(0, Short.BYTES)
-                .appendBytes(ONE_ANSWER)
-                .appendBuffer(query.getBuffer(DNS_HEADER_LENGTH, endOfName + 1 + TYPE_AND_CLASS_LENGTH))
-                .appendBytes(RECORD)
-                .appendByte(lastAddressByte);
-        nameServer.send(response, packet.sender().port(), packet.sender().host());
+        if (address == null) {
+            throw new UnknownHostException(host);
+        }
+        return InetAddress.getByName(address);
     }
 }

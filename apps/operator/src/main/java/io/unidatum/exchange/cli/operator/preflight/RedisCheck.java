@@ -23,7 +23,7 @@ record RedisCheck(Findings findings) {
             "return not redis.acl_check_cmd or redis.acl_check_cmd('PUBLISH', 'md.status', '')";
 
     void run(final RedisAddress address, final boolean isPublisher) {
-        final RedisClient client = RedisClient.create(address.uri(TIMEOUT));
+        final RedisClient client = RedisClient.create(RedisAddress.resources().build(), address.uri(TIMEOUT));
         client.setOptions(address.options().build());
         try (StatefulRedisConnection<String, String> connection = client.connect()) {
             final RedisCommands<String, String> redis = connection.sync();
@@ -40,6 +40,7 @@ record RedisCheck(Findings findings) {
             findings.fail(REDIS, address.explain(ex));
         } finally {
             client.shutdown(Duration.ZERO, TIMEOUT);
+            client.getResources().shutdown();
         }
     }
 

@@ -34,14 +34,19 @@ final class RedisShell implements AutoCloseable {
     }
 
     static RedisShell connect(final RedisAddress address) {
-        final RedisClient client = RedisClient.create(address.uri(TIMEOUT));
+        final RedisClient client = RedisClient.create(RedisAddress.resources().build(), address.uri(TIMEOUT));
         client.setOptions(address.options().build());
         try {
             return new RedisShell(client, client.connect());
         } catch (final RuntimeException ex) {
-            client.shutdown();
+            shutDown(client);
             throw ex;
         }
+    }
+
+    private static void shutDown(final RedisClient client) {
+        client.shutdown();
+        client.getResources().shutdown();
     }
 
     /**
@@ -81,7 +86,7 @@ final class RedisShell implements AutoCloseable {
     @Override
     public void close() {
         connection.close();
-        client.shutdown();
+        shutDown(client);
     }
 
     static List<String> words(final String line) {
