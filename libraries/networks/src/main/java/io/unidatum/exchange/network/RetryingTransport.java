@@ -40,9 +40,38 @@ record RetryingTransport(RpcTransport transport) {
                 }
             }
             if (failed.isEmpty() || !retries.awaitNext()) {
+                if (open.size() > 1) {
+                    checkBatch(reader, calls, replies, maxBytes);
+                }
                 return replies;
             }
             open = failed;
+        }
+    }
+
+    /**
+     * A provider may refuse a long batch call by call, in words of its own. So the first call with an unrecognised
+     * error is sent alone.
+     *
+     * @throws NodeException if it then has another outcome, so that {@link JsonRpc} sends a smaller batch.
+     */
+    private <T> void checkBatch(
+            final JsonRpc.ResultReader<T> reader,
+            final List<RpcCall> calls,
+            final List<RpcReply<T>> replies,
+            final long maxBytes)
+            throws NodeException {
+        for (int i = 0; i < calls.size(); i++) {
+            final NodeException inBatch = replies.get(i).failure();
+            if (inBatch != null && inBatch.isUnrecognised(calls.get(i).method())) {
+                final RpcReply<T> alone = transport
+                        .exchange(reader, List.of(calls.get(i)), maxBytes)
+                        .get(0);
+                if (alone.succeeded() || !alone.failure().rpcError().equals(inBatch.rpcError())) {
+                    throw inBatch;
+                }
+                return;
+            }
         }
     }
 

@@ -18,14 +18,23 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final int ALREADY_IN_CHAIN = -27;
     private static final int WARMING_UP = -28;
     private static final int TOO_MANY_REQUESTS = 429;
-    private static final int LIMIT_EXCEEDED = -32_005;
     private static final int NO_SUCH_METHOD = -32_601;
 
     private static final Set<String> SIMULATIONS = Set.of("eth_call", "eth_estimateGas");
     private static final Set<String> BROADCASTS = Set.of("eth_sendRawTransaction", "sendrawtransaction");
 
-    /** Besu rejects a long batch with the same code as a rate limit. */
-    private static final Pattern RATE = anyOf("rate", "request(?!s exceeds max batch)");
+    /** The codes for rate limits of Infura (-32005), Alchemy (-32016), BlockVision (-32605) and QuickNode. */
+    private static final Set<Integer> RATE_CODES =
+            Set.of(-32_005, -32_007, -32_008, -32_009, -32_012, -32_016, -32_605);
+
+    /** Nodes use the same codes for other limits, such as those on a batch, on a request's size or on gas. */
+    private static final Pattern RATE_HINT =
+            anyOf("\\brate", "request(?!s exceeds max batch| is too big)", "credits", "limit reached");
+
+    private static final Pattern RATE = anyOf(
+            "rate.?limit", "rate exceeded", "too many requests", "request limit", "(requests|credits) limited to");
+
+    private static final Pattern BATCH = anyOf("batch");
 
     private static final Pattern SIZE = anyOf("response.* too (large|big)");
 
@@ -103,6 +112,7 @@ public record RpcError(int code, String message, String data) implements Seriali
     private static final Pattern CROWDED = anyOf(
             "pool (is )?full",
             "account limit exceeded",
+            "sender is over rate limit",
             "address already reserved",
             "tries to replace pending",
             "nonce (is )?too (high|distant)",
@@ -115,7 +125,7 @@ public record RpcError(int code, String message, String data) implements Seriali
     /** Classifies the error as a reply to a method; empty if it is not recognised. */
     Optional<ReplyClass> classify(final String method) {
         // A contract can revert with any message, so a failed execution is ruled out before other wordings are tried.
-        if (code == EXECUTION_REVERTED || says(FAILED_EXECUTION)) {
+        if (isFailedExecution()) {
             return Optional.of(SIMULATIONS.contains(method) ? ReplyClass.DEFINITE : ReplyClass.PERMANENT);
         }
         if (says(NO_SUCH_TRANSACTION)
@@ -127,7 +137,7 @@ public record RpcError(int code, String message, String data) implements Seriali
         }
         // A filter may hide behind an internal error, and a transaction that it rejects must not be resent for ever.
         final boolean isInternal = says(INTERNAL_ERROR) && !BROADCASTS.contains(method);
-        final boolean isTransient = code == WARMING_UP || says(NOT_READY) || says(CROWDED) || isInternal;
+        final boolean isTransient = code == WARMING_UP || says(NOT_READY) || says(CROWDED) || says(RATE) || isInternal;
         return isTransient ? Optional.of(ReplyClass.TRANSIENT) : Optional.empty();
     }
 
@@ -154,15 +164,30 @@ public record RpcError(int code, String message, String data) implements Seriali
         return code == NO_SUCH_METHOD || says(UNIMPLEMENTED);
     }
 
-    /** Whether the error reports a rate limit. The code must match, since a contract can revert with any message. */
-    boolean isRateLimit() {
-        return code == TOO_MANY_REQUESTS
-                || code == LIMIT_EXCEEDED && RATE.matcher(message).find();
+    /** Whether the error reports a limit on the rate of all calls. */
+    boolean isRateLimit(final String method) {
+        if (code == TOO_MANY_REQUESTS) {
+            return true;
+        }
+        if (isFailedExecution() || says(CROWDED) || rejection().isPresent()) {
+            return false;
+        }
+        // A contract chooses the message of its revert, so in a simulation the wording alone must not pause the node.
+        return RATE_CODES.contains(code) && says(RATE_HINT) || !SIMULATIONS.contains(method) && says(RATE);
+    }
+
+    /** Whether the call may succeed in a smaller batch. */
+    boolean isBatchLimit() {
+        return isSizeLimit() || !isFailedExecution() && says(BATCH);
     }
 
     /** Whether the error reports an exceeded size limit. An unrecognised message only leads to a slower fallback. */
     boolean isSizeLimit() {
         return SIZE.matcher(message).find();
+    }
+
+    private boolean isFailedExecution() {
+        return code == EXECUTION_REVERTED || says(FAILED_EXECUTION);
     }
 
     /** Some nodes put the cause into the data. Only its beginning counts, since others put diagnostics there. */

@@ -15,6 +15,7 @@ import io.unidatum.exchange.runtime.http.BoundedHttpClient;
 import io.unidatum.exchange.runtime.http.ResponseTooLargeException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -109,7 +110,7 @@ final class RpcTransport {
         } catch (final ResponseTooLargeException ex) {
             throw failure("answers with more than " + maxBytes + " bytes", Kind.TOO_LARGE);
         } catch (final IOException ex) {
-            throw failure("does not answer: " + shortened(ex.toString()), Kind.UNAVAILABLE);
+            throw failure("does not answer: " + shortened(ex.toString()) + advice(ex), Kind.UNAVAILABLE);
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
             throw new NodeException("interrupted");
@@ -159,8 +160,7 @@ final class RpcTransport {
         } catch (final JsonProcessingException ex) {
             throw failure(responses + cause(status, " and a body that is not JSON: is this its address?"), unexpected);
         }
-        if (envelopes.values().stream()
-                .anyMatch(each -> each.error() != null && each.error().isRateLimit())) {
+        if (envelopes.values().stream().anyMatch(each -> isRateLimit(each.error(), calls))) {
             throw backOff(retryAfter);
         }
         budget.onServed();
@@ -175,6 +175,11 @@ final class RpcTransport {
         return replies;
     }
 
+    /** A provider may refuse a whole batch with one error that has no call's id. */
+    private static boolean isRateLimit(final RpcError error, final List<RpcCall> calls) {
+        return error != null && calls.stream().allMatch(call -> error.isRateLimit(call.method()));
+    }
+
     /** Explains a response without a JSON-RPC reply, by the statuses with which Bitcoin nodes and proxies refuse. */
     private static String cause(final int status, final String otherwise) {
         return switch (status) {
@@ -187,6 +192,11 @@ final class RpcTransport {
                 ": it is overloaded or stopping. On a Bitcoin node, raise rpcworkqueue if this persists";
             default -> otherwise;
         };
+    }
+
+    /** From version 32, Bitcoin Core disconnects a host that it does not allow, without a response. */
+    private static String advice(final IOException failure) {
+        return failure instanceof ConnectException ? "" : ". On a Bitcoin node that hangs up, check rpcallowip";
     }
 
     /** Classifies a response that contains no JSON-RPC reply. */
@@ -207,8 +217,7 @@ final class RpcTransport {
                 "the node at " + place() + " refuses " + call.method() + ": " + error.message(),
                 error,
                 error.classify(call.method()).orElse(ReplyClass.TRANSIENT));
-        if (isInBatch && error.isSizeLimit()) {
-            // The limit applies to the whole batch, so the call may succeed in a smaller one.
+        if (isInBatch && error.isBatchLimit()) {
             throw failure;
         }
         return RpcReply.failed(failure);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.testing.Slow;
@@ -21,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,6 +144,73 @@ class JsonRpcTest {
             assertThatThrownBy(() -> new JsonRpc(url).call("getinfo")).hasMessageContaining("limits the rate");
         }
         assertThat(requests).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "eth_call, -32005, 'daily request count exceeded, request rate limited', true",
+        "eth_call, -32007, 100/second request limit reached - reduce calls per second, true",
+        "eth_call, -32008, 3000/minute request limit reached, true",
+        "eth_call, -32009, limit reached, true",
+        "eth_call, -32012, credits limited to 6000/sec, true",
+        "eth_call, -32016, Your IP has exceeded its rate limit, true",
+        "eth_getBalance, -32000, Too Many Requests, true",
+        "eth_estimateGas, -32000, rate limit, false",
+        "eth_call, -32016, execution reverted: rate limit, false",
+        "eth_call, -32005, Number of requests exceeds max batch size, false",
+        "eth_call, -32007, Request is too big, false",
+        "eth_sendRawTransaction, -32009, Gas price below configured minimum gas price, false",
+        "eth_sendRawTransaction, -32000, sender is over rate limit, false"
+    })
+    void shouldRecogniseAProvidersRateLimit(
+            final String method, final int code, final String message, final boolean isRateLimit) {
+        server.createContext("/limited", exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", "600");
+            write(exchange, 200, "{\"error\":{\"code\":%d,\"message\":\"%s\"}}".formatted(code, message));
+        });
+        // Pauses are shared by URL, and a later case may get the same port.
+        final URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/limited/" + method + code);
+
+        assertThatThrownBy(() -> new JsonRpc(url).call(method))
+                .hasMessageContaining(isRateLimit ? "limits the rate of requests" : message);
+    }
+
+    /** A provider refuses all calls of a batch of over three, or only those beyond the third. */
+    @ParameterizedTest
+    @CsvSource({
+        "500, 0, Batch of more than 3 requests are not allowed on free plan",
+        "200, 0, batches are unavailable on this plan",
+        "200, 0, not on this plan",
+        "200, 3, not on this plan"
+    })
+    void shouldShrinkABatchThatIsRefusedCallByCall(final int status, final int served, final String message)
+            throws IOException {
+        server.createContext("/path-key", exchange -> {
+            final JsonNode request =
+                    new ObjectMapper().readTree(exchange.getRequestBody().readAllBytes());
+            final List<JsonNode> calls = request.findParents("method");
+            final boolean isLong = calls.size() > 3;
+            final List<String> replies = calls.stream()
+                    .map(call -> isLong && call.path("id").asInt() > served
+                            ? "{\"id\":%s,\"error\":{\"code\":31,\"message\":\"%s\"}}"
+                                    .formatted(call.get("id"), message)
+                            : "{\"id\":%s,\"result\":%s}".formatted(call.get("id"), call.at("/params/0")))
+                    .toList();
+            write(exchange, isLong ? status : 200, request.isArray() ? replies.toString() : replies.get(0));
+        });
+        final List<Integer> numbers = IntStream.range(0, 13).boxed().toList();
+
+        assertThat(node().callAll(numbers.stream()
+                        .map(each -> RpcCall.of("echo", each))
+                        .toList()))
+                .map(JsonNode::asInt)
+                .isEqualTo(numbers);
+    }
+
+    @Test
+    void shouldNameRpcallowipIfTheNodeHangsUp() {
+        server.createContext("/path-key", HttpExchange::close);
+        assertRefused("rpcallowip");
     }
 
     @Test

@@ -106,6 +106,15 @@ class NodeErrorsTest {
         assertThat(node.calls()).isEqualTo(3);
     }
 
+    @Test
+    void shouldKeepABatchWhoseCallsAlsoFailAlone() {
+        script = (method, parameters) -> error(-32_000, "not on this plan", "");
+        assertThatThrownBy(() -> new EthereumBalances(node.url()).at(List.of(ALICE, BOB), settings.coin(), 9))
+                .isInstanceOfSatisfying(
+                        NodeException.class, ex -> assertThat(ex.replyClass()).isEqualTo(ReplyClass.PERMANENT));
+        assertThat(node.requests()).as("four attempts, and one call alone").isEqualTo(5);
+    }
+
     /** A payout that is refused is refunded, which an error that happens to hit only its simulation must not cause. */
     @Test
     void shouldNotBlameTheRecipientForANodesError() {
