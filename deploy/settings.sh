@@ -38,7 +38,23 @@ export_settings() {
         variable=setting_value_$name
         export "$name=${!variable}"
     done
+    check_paths "$setting_names"
     export EXCHANGE_HOST_FILES=${EXCHANGE_HOST_FILES:+$EXCHANGE_HOST_FILES:}$1
+}
+
+# check_paths NAMES: exits if one of these settings is a path that begins with ~ or a quotation mark, as the exchange's
+# PathText does. The environment overrides the file.
+check_paths() {
+    local LC_ALL=C name variable
+    local path='^(.*_(FILE|FILES|DIR|FOLDER)|ANVIL|PROCESS_WRAPPER|BACKUP_REPOSITORY)$'
+    local misread=$'^([~"]|\xc2[\xab\xbb]|\xe2\x80[\x98-\x9f\xb9\xba])'
+    for name in $1; do
+        variable=setting_value_$name
+        [[ $name =~ $path && ${!name:-${!variable:-}} =~ $misread ]] || continue
+        echo "exchange: $name must be a path that does not begin with ~ or a quotation mark:" \
+            "write it out from /, or begin it with ./" >&2
+        exit 1
+    done
 }
 
 # The functions below work on the local variables of read_settings.

@@ -36,7 +36,9 @@ public final class Confirmations {
     public Confirmations(final JsonNode setting) {
         if (setting.isObject()) {
             for (final Map.Entry<String, JsonNode> entry : setting.properties()) {
-                blocks.put(from(entry.getKey()), blocks(entry.getValue()));
+                if (blocks.put(from(entry.getKey()), blocks(entry.getValue())) != null) {
+                    throw new IllegalArgumentException("confirmations has the amount " + entry.getKey() + " twice");
+                }
             }
         } else {
             blocks.put(0L, blocks(setting));

@@ -40,6 +40,7 @@ public record NetworkAsset(
 
     private static final int COIN_DECIMALS = 18;
     private static final int MAX_DECIMALS = 36;
+    private static final int MAX_ASSET_ID = 65_535;
     private static final Map<Integer, Integer> DIGITS_BY_SCALE = Map.of(1, 0, 1_000, 3, 1_000_000, 6);
 
     /**
@@ -59,6 +60,9 @@ public record NetworkAsset(
         }
         if (assetId == null) {
             throw new IllegalArgumentException(asset + " needs asset_id, the number that it was created with");
+        }
+        if (assetId < 0 || assetId > MAX_ASSET_ID) {
+            throw new IllegalArgumentException(asset + ": asset_id must be 0 to " + MAX_ASSET_ID);
         }
         if (decimals == null && contract != null) {
             throw new IllegalArgumentException(asset + " needs decimals: the number that its contract has");
@@ -87,8 +91,11 @@ public record NetworkAsset(
         }
     }
 
-    /** Returns a copy with Bitcoin's eight decimals and no contract. */
+    /** Returns a copy with Bitcoin's eight decimals in place of the default. */
     NetworkAsset ofBitcoin() {
+        if (contract != null || decimals != COIN_DECIMALS && decimals != EXCHANGE_DECIMALS) {
+            throw new IllegalArgumentException(asset + " is on Bitcoin: remove contract and decimals");
+        }
         return new NetworkAsset(
                 asset,
                 assetId,

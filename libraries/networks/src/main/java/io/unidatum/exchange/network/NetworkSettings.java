@@ -93,6 +93,7 @@ public record NetworkSettings(
             check(
                     node.getHost() != null && Set.of("http", "https").contains(String.valueOf(node.getScheme())),
                     name + ": each of nodes must be an http or https URL");
+            NodeCredentials.check(name, node);
         }
         type = type == null ? ETHEREUM : type;
         check(ETHEREUM.equals(type) || BITCOIN.equals(type), name + ": type must be ethereum or bitcoin");
@@ -126,10 +127,14 @@ public record NetworkSettings(
         check(feeLimit.signum() > 0, name + ": fee_limit must be above 0");
         hourlyFeeLimit = hourlyFeeLimit != null ? hourlyFeeLimit : feeLimit.multiply(FEES_IN_AN_HOUR);
         reserveMinimum = reserveMinimum != null ? reserveMinimum : feeLimit.multiply(FEES_IN_RESERVE);
+        check(
+                hourlyFeeLimit.signum() >= 0 && reserveMinimum.signum() >= 0,
+                name + ": hourly_fee_limit and reserve_minimum must be 0 or more");
         deposits = deposits == null || deposits;
         withdrawals = withdrawals == null || withdrawals;
         staleAfterS = staleAfterS != null ? staleAfterS : isBitcoin ? BITCOIN_STALE_AFTER_S : STALE_AFTER_S;
         replaceAfterS = replaceAfterS != null ? replaceAfterS : isBitcoin ? BITCOIN_REPLACE_AFTER_S : REPLACE_AFTER_S;
+        check(staleAfterS >= 0, name + ": stale_after_s must be 0 or more");
         check(replaceAfterS >= 0, name + ": replace_after_s must be 0 or more");
         check(
                 requestsPerSecond >= 0 && requestsPerSecond <= MAX_REQUESTS_PER_SECOND,

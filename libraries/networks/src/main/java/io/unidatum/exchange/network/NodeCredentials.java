@@ -1,5 +1,7 @@
 package io.unidatum.exchange.network;
 
+import io.unidatum.exchange.runtime.settings.Checks;
+import io.unidatum.exchange.runtime.settings.PathText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -21,6 +23,19 @@ final class NodeCredentials {
     private static final int MAX_COOKIE_BYTES = 1_024;
 
     private NodeCredentials() {}
+
+    /** Throws {@link IllegalArgumentException} if the URL has a fragment that would be ignored or misread. */
+    static void check(final String network, final URI url) {
+        final String fragment = url.getFragment();
+        if (fragment != null) {
+            Checks.check(
+                    fragment.startsWith(COOKIE),
+                    network + ": a # in nodes must begin #cookie=PATH; in a password, write it as %23");
+            Checks.check(
+                    !PathText.isMisread(fragment.substring(COOKIE.length())),
+                    network + ": a cookie file in nodes must be " + PathText.ALLOWED);
+        }
+    }
 
     /**
      * Returns the value of the header {@code Authorization}; empty if the URL has no credentials. A node writes a new

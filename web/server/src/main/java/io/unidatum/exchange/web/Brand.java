@@ -74,7 +74,7 @@ public final class Brand {
                 Checks.check(
                         parts.length == 2 && !parts[0].isEmpty() && parts[1].matches("(https?://|mailto:)\\S+"),
                         "not a link: " + link);
-                byLabel.put(parts[0], parts[1]);
+                Checks.check(byLabel.put(parts[0], parts[1]) == null, "two links have the label " + parts[0]);
             }
             return new Links(byLabel);
         }

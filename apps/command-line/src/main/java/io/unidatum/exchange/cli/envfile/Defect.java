@@ -10,6 +10,8 @@ public enum Defect {
     REQUIRED_VARIABLE(true, "a variable that the value requires is not set"),
     TOO_LONG(true, "the value is too long, or its variables are nested too deeply"),
     UNSET_VARIABLE(false, "the value uses a variable that is not set: write $$ for a dollar sign"),
+    TYPOGRAPHIC_QUOTES(
+            false, "its typographic quotes are part of the value: replace them with ', or put ' around them"),
     AMBIGUOUS_COMMENT(false, "Docker Compose can take this comment for part of the value: give it a line of its own");
 
     private final boolean isFatal;

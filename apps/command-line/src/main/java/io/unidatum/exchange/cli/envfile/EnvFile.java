@@ -16,6 +16,7 @@ public final class EnvFile {
     private static final Pattern NO_STATEMENT = Pattern.compile("[\\h\\s]*+(#.*)?", Pattern.DOTALL);
     private static final Pattern COMMENT = Pattern.compile("[ \\t]#");
     private static final Pattern TRAILING_SPACE = Pattern.compile("(?<!\\h)\\h++$");
+    private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[«»‹›\\u2018-\\u201F]");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|.)", Pattern.DOTALL);
 
     /** Detects an assignment inside a quoted value, which indicates a missing closing quote. */
@@ -94,6 +95,9 @@ public final class EnvFile {
         final String template =
                 TRAILING_SPACE.matcher(firstLine.substring(start.end(), end)).replaceFirst("");
         final boolean isAmbiguous = hasComment && (template.isEmpty() || firstLine.charAt(end) == '\t');
+        if (TYPOGRAPHIC_QUOTE.matcher(template).lookingAt()) {
+            return interpolated(firstLine, name, template, Defect.TYPOGRAPHIC_QUOTES);
+        }
         return interpolated(firstLine, name, template, isAmbiguous ? Defect.AMBIGUOUS_COMMENT : null);
     }
 

@@ -1,8 +1,11 @@
 package io.unidatum.exchange.cli.execution;
 
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.runtime.settings.PathText;
+import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Builds command lines that take their defaults from the settings, check them, and report each error in one line. */
 public final class CommandLines {
@@ -21,8 +24,17 @@ public final class CommandLines {
         commandLine.setExecutionStrategy(new CheckedExecution(source));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpAutoWidth(true);
+        commandLine.registerConverter(Path.class, CommandLines::path);
         prepare(commandLine.getCommandSpec());
         return commandLine;
+    }
+
+    private static Path path(final String text) {
+        try {
+            return PathText.parse(text);
+        } catch (final IllegalArgumentException ex) {
+            throw new TypeConversionException(ex.getMessage());
+        }
     }
 
     private static void prepare(final CommandSpec spec) {

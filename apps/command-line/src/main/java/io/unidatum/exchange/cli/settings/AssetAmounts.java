@@ -22,7 +22,7 @@ public record AssetAmounts(Map<String, Long> units) {
      * Parses a list of amounts.
      *
      * @param text a list such as {@code USD=1000,BTC=0.05}, or {@code none}.
-     * @throws IllegalArgumentException if it is malformed.
+     * @throws IllegalArgumentException if it is malformed, or has an asset twice.
      */
     public static AssetAmounts of(final String text) {
         if (text.equals("none")) {
@@ -31,7 +31,7 @@ public record AssetAmounts(Map<String, Long> units) {
         final Map<String, Long> units = new TreeMap<>();
         for (final String part : text.toUpperCase(Locale.ROOT).split(" *, *")) {
             final Matcher matcher = AMOUNT.matcher(part.strip());
-            if (!matcher.matches()) {
+            if (!matcher.matches() || units.containsKey(matcher.group(1))) {
                 throw new IllegalArgumentException();
             }
             try {

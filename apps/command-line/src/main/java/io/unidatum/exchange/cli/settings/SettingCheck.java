@@ -1,8 +1,10 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.settings.PathText;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.runtime.settings.SettingField;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +67,8 @@ public final class SettingCheck {
         final boolean isOption =
                 text != null && source.find(setting.name()).filter(text::equals).isEmpty();
         final String origin = isOption ? "on the command line" : source.origin(setting.name());
-        return setting.name() + value + " " + origin + " must be " + setting.allowed();
+        final boolean isMisread = setting.type() == Path.class && text != null && PathText.isMisread(text.strip());
+        return setting.name() + value + " " + origin + " must be " + (isMisread ? PathText.ALLOWED : setting.allowed());
     }
 
     /** The settings that a command was given as options, by name. */

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.envfile.LegacySyntax;
+import io.unidatum.exchange.runtime.settings.PathText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ final class SettingLoader {
      */
     static final String HOST_FILES = "EXCHANGE_HOST_FILES";
 
+    private static final String REPOSITORY = "BACKUP_REPOSITORY";
     private static final String DATA_DIR_OPTION = "--data-dir";
     private static final Set<String> SIZED_PROCESSES = Set.of("node", "standby", "gateway", "market-data", "ledger");
 
@@ -60,6 +62,7 @@ final class SettingLoader {
         final boolean isMigrated = isDeclared() || isMarked || isNew;
         merge(isMigrated ? null : new SyntaxMigration(dataDir(args)));
         checkHeap(args, path);
+        checkRepository();
         return new SettingSource(values, path.toString(), dataDir(args), isNew, warnings, Map.of());
     }
 
@@ -112,6 +115,13 @@ final class SettingLoader {
         if (values.containsKey(name) && values.get(name).origin().equals("in " + path)) {
             warnings.add(name + " in " + path
                     + " has no effect on this process: set it in the environment, or in the host's own.env");
+        }
+    }
+
+    /** A repository may be a folder, but its setting is a secret, and so is not parsed as a path. */
+    private void checkRepository() {
+        if (find(REPOSITORY).filter(PathText::isMisread).isPresent()) {
+            throw new UserError(REPOSITORY + " " + values.get(REPOSITORY).origin() + " must be " + PathText.ALLOWED);
         }
     }
 

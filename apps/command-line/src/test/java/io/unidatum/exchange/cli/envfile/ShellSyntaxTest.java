@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the shell scripts parse a settings file in the same way as the Java processes. */
 class ShellSyntaxTest {
@@ -72,6 +74,19 @@ class ShellSyntaxTest {
         assertThat(bash(List.of("-c", script, DEPLOY + "/settings.sh"))).isEqualTo("A & `echo B`\nown.env\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"~/backups", "“/srv/backups”", "«/srv/backups»"})
+    void shouldRefuseAPathThatWouldEndUpBelowTheWorkingFolder(final String path) throws Exception {
+        final List<String> setting = List.of(DEPLOY + "/exchange", "setting", "POSTGRES_PASSWORD", "");
+        final List<String> export = List.of("-c", ". \"$0\"; export_settings settings", DEPLOY + "/settings.sh");
+        Files.writeString(folder.resolve("settings"), "POSTGRES_PASSWORD=" + path + "\nBACKUP_FOLDER=./" + path);
+        assertThat(bash(setting)).isEqualTo(path + "\n");
+
+        Files.writeString(folder.resolve("settings"), "BACKUP_FOLDER=" + path);
+        assertThat(bash(setting, 1)).contains("BACKUP_FOLDER must be a path that does not begin");
+        assertThat(bash(export, 1)).contains("BACKUP_FOLDER must be a path that does not begin");
+    }
+
     private static String randomFile(final Random random) {
         final StringBuilder text = new StringBuilder(random.nextBoolean() ? "\uFEFF" : "");
         for (final String name : List.of("B", "A")) {
@@ -99,6 +114,10 @@ class ShellSyntaxTest {
     }
 
     private String bash(final List<String> args) throws Exception {
+        return bash(args, 0);
+    }
+
+    private String bash(final List<String> args, final int exitCode) throws Exception {
         final ProcessBuilder builder =
                 new ProcessBuilder("bash").directory(folder.toFile()).redirectErrorStream(true);
         builder.command().addAll(args);
@@ -106,7 +125,7 @@ class ShellSyntaxTest {
         builder.environment().putAll(Map.of("HOST", "here", "EXCHANGE_ENV_FILE", folder + "/settings"));
         final Process process = builder.start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
         return output;
     }
 }

@@ -3,7 +3,10 @@ package io.unidatum.exchange.cli.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.cli.execution.CommandLines;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 class SettingSourceTest {
     private static final String PASSWORD = "POSTGRES_PASSWORD";
@@ -123,6 +130,67 @@ class SettingSourceTest {
         Files.writeString(file, "# Börse\nBRAND_NAME=Börse", StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> SettingSource.load(environment))
                 .hasMessageContaining("line 2: BRAND_NAME: the text is not UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"~/backups", "~", "~ann/backups", "“/srv/backups”", "„/srv/backups“", "‘/srv/backups’"})
+    void shouldRefuseAPathThatWouldEndUpBelowTheWorkingFolder(final String path) throws IOException {
+        assertThat(execute("DATA_DIR=" + path))
+                .contains("DATA_DIR=" + path + " in the environment must be a path that");
+        assertThat(execute("", "--aeron-folder=" + path))
+                .contains("AERON_FOLDER=" + path + " on the command line must");
+        assertThat(execute("", "--output=" + path)).contains("'--output'", "must be a path that does not begin");
+        assertThat(execute("", "--output=./" + path, "--aeron-folder=/srv/" + path))
+                .isEmpty();
+        assertThatThrownBy(() -> load("BACKUP_REPOSITORY=" + path))
+                .hasMessageContainingAll("BACKUP_REPOSITORY in " + folder, "must be a path that")
+                .hasMessageNotContaining("backups");
+    }
+
+    @Test
+    void shouldKeepASecretsTypographicQuotesAndWarnOfThem() throws IOException {
+        final SettingSource source =
+                load("SETTINGS_SYNTAX=compose\nPOSTGRES_PASSWORD=“hush”\nREDIS_PASSWORD=~/hush\nBRAND_NAME='«Биржа»'");
+
+        assertThat(source.find(PASSWORD)).contains("“hush”");
+        assertThat(source.find("REDIS_PASSWORD")).contains("~/hush");
+        assertThat(source.warnings())
+                .singleElement()
+                .asString()
+                .contains("line 2: " + PASSWORD, "typographic quotes")
+                .doesNotContain("hush");
+    }
+
+    @Test
+    void shouldRefuseTwoAmountsOfOneAsset() {
+        assertThatThrownBy(() -> AssetAmounts.of("USD=1000,usd=5")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    /** Has path settings, and a path that is only an option. */
+    @Command(name = "paths")
+    static final class PathCommand implements Runnable {
+        @Mixin
+        private DataSettings data;
+
+        @Mixin
+        private BindSettings bind;
+
+        @Option(names = "--output")
+        private Path output;
+
+        @Override
+        public void run() {}
+    }
+
+    /** Runs a command with one variable or none, and returns its errors. */
+    private static String execute(final String variable, final String... args) {
+        final String[] parts = variable.split("=");
+        final SettingSource source = SettingSource.load(variable.isEmpty() ? Map.of() : Map.of(parts[0], parts[1]));
+        final StringWriter errors = new StringWriter();
+        CommandLines.configured(CommandLines.root(new PathCommand(), source), source)
+                .setErr(new PrintWriter(errors, true))
+                .execute(args);
+        return errors.toString();
     }
 
     private SettingSource load(final String text, final String... args) throws IOException {

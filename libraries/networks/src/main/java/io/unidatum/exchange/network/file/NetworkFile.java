@@ -54,7 +54,7 @@ public final class NetworkFile {
      * @throws IllegalArgumentException with the error and its location.
      */
     public static List<NetworkSettings> parse(final String text) {
-        final List<NetworkSettings> networks = NetworkJson.read(text.replace("\uFEFF", ""));
+        final List<NetworkSettings> networks = NetworkJson.read(text.replaceFirst("^\uFEFF", ""));
         final Set<String> names = new HashSet<>();
         for (final NetworkSettings network : networks) {
             if (!names.add(network.name())) {

@@ -3,7 +3,6 @@ package io.unidatum.exchange.runtime.settings;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URI;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -216,7 +215,7 @@ public final class SettingField {
                     .map(SettingField::address)
                     .toList());
         } else if (type == Path.class) {
-            return path(text);
+            return PathText.parse(text);
         }
         return type == Secret.class ? new Secret(text) : type.isEnum() ? constant(text) : parseCustom(text);
     }
@@ -261,14 +260,6 @@ public final class SettingField {
         }
         // Strip the credentials: no client sends them, and logs and health reports would expose them.
         return uri.getRawUserInfo() == null ? uri : URI.create(text.replaceFirst("//[^@]*@", "//"));
-    }
-
-    private static Path path(final String text) {
-        try {
-            return Path.of(text);
-        } catch (final InvalidPathException ex) {
-            throw new IllegalArgumentException(ex);
-        }
     }
 
     /** Parses a custom type by calling its static {@code of(String)} method. */

@@ -97,6 +97,17 @@ sUDFdp6W1EGMcet8",
                 "\"chain_id\": 1 | \"chain_id\": 1, \"withdrawals\": \"secret\" | withdrawals must be true or false",
                 "\"chain_id\": 1 | \"chain_id\": 1, \"chain_id\": 2 | line 4: Duplicate field",
                 "0.001 | \"0,001\" | minimum must be a number",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"requests_per_second\": 0.5 | requests_per_second must be a whole",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"stale_after_s\": 3.000 | stale_after_s must be a whole number",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"stale_after_s\": -1 | stale_after_s must be 0 or more",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"reserve_minimum\": -1 | reserve_minimum must be 0 or more",
+                "\"chain_id\": 1 | \"chain_id\": 1, \"payout_wallets\": 4294967297 | payout_wallets must be a whole",
+                "\"decimals\": 6 | \"decimals\": 6.5 | decimals must be a whole number",
+                "\"asset_id\": 4 | \"asset_id\": 65540 | ETH: asset_id must be 0 to 65535",
+                "\"1000\": \"final\" | \"1000\": \"final\", \"1000.0\": 1 | confirmations has the amount 1000.0 twice",
+                ":8545 | :8545/#cookie=~/.bitcoin/.cookie | a cookie file in nodes must be a path that does not begin",
+                ":8545 | :8545/#cookie=\u201c/srv/.cookie\u201d | a cookie file in nodes must be a path that does not",
+                "user:secret | user:12#secret | a # in nodes must begin #cookie=PATH",
                 "}] | } | line"
             })
     void shouldExplainAnInvalidFile(final String right, final String wrong, final String message) throws IOException {
@@ -106,6 +117,17 @@ sUDFdp6W1EGMcet8",
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message)
                 .satisfies(NetworkFileTest::assertHidesPassword);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"\"decimals\": 6", "\"decimals\": 8, \"contract\": \"0x12\""})
+    void shouldRefuseATokensSettingsOnBitcoin(final String settings) {
+        final String text = """
+                [{"name": "bitcoin", "type": "bitcoin", "nodes": ["http://node"], "deposit_key": "xpub",
+                  "assets": [{"asset": "BTC", "asset_id": 3, "minimum": 1, %s}]}]""".formatted(settings);
+        assertThatThrownBy(() -> NetworkFile.parse(text)).hasMessageContaining("remove contract and decimals");
     }
 
     @Test
