@@ -74,11 +74,11 @@ class NumberingClientTest {
             line.redirect(gateway().binaryPort());
             maker.loggedOn();
             final List<CompletableFuture<Result>> outcomes =
-                    List.of(maker.submit(order()), maker.submit(BinaryTrader.cancel(earlier)));
+                    List.of(maker.submit(order()), maker.submit(order()), maker.submit(BinaryTrader.cancel(earlier)));
 
             assertThat(outcomes.stream().map(outcome -> outcome.join().reason()))
-                    .as("both are executed, and the restore has cancelled the earlier order")
-                    .containsExactly(RejectReason.NONE, RejectReason.UNKNOWN_ORDER);
+                    .as("all are executed, and the restore has cancelled the earlier order")
+                    .containsExactly(RejectReason.NONE, RejectReason.NONE, RejectReason.UNKNOWN_ORDER);
             assertThat(outcomes.get(0).join().lastSequence())
                     .isLessThan(outcomes.get(1).join().lastSequence());
             await().until(maker.client()::isNumbering);

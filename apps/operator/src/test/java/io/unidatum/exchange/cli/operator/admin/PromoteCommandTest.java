@@ -259,7 +259,8 @@ class PromoteCommandTest {
             Sql.execute(ledger, """
                     INSERT INTO withdrawals (withdrawal_id, asset_id, requested_at, account_id, amount, fee, address,
                       beneficiary, requested_sequence, request_id, actor)
-                    VALUES (5, 2, now(), 1001, 100000000, 0, 'TESTACCOUNT', 'Ann', 1, gen_random_uuid(), 0)""");
+                    SELECT 5, 2, changed_at - interval '1 s', 1001, 100000000, 0, 'TESTACCOUNT', 'Ann', 1,
+                      gen_random_uuid(), 0 FROM payment_hold""");
 
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThat(promote(1, askWitness)).contains("Nothing is paid until", "end-withdrawal 5");
