@@ -35,6 +35,9 @@ export function effectOf(effect) {
   return [h('p', { class: 'effect' }, plain(first)), details.length > 0 && h('pre', { class: 'details', tabindex: 0 }, details.join('\n'))];
 }
 
+/** Some of the page's own actions have no command line. */
+export const commandOf = (command) => command.startsWith('exchange ') && h('pre', { id: 'command' }, command);
+
 /**
  * An action as an item for a menu or a button; undefined if this person may not do it.
  * `given` fields are settled, or must be filled in if their value is empty. `options` has `start`, values to begin with;
@@ -120,7 +123,7 @@ function valueOf(each) {
   }
 }
 
-const outcome = (result, waiting) => (waiting ? `Request ${waiting} is waiting for a second person to approve it.` : result);
+const outcome = (result, waiting) => (waiting ? `Approval ${waiting} is waiting for a second person.` : result);
 
 const inWords = (promise) => promise.catch((error) => Promise.reject(new Error(plain(error.message))));
 
@@ -169,7 +172,7 @@ async function open(action, given, options) {
       obstacles && h('label', { class: 'check problem' }, h('input', { type: 'checkbox', id: 'confirmed', name: 'confirmed', value: obstacles, required: true }),
         'Mark it as paid, although it is not payable'),
       facts('sums', [...settled, ...changes, ['Reason', wish.reason], second && ['Needs a second person', second]]),
-      h('pre', { id: 'command' }, command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
+      commandOf(command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
     confirm.querySelector('.submit').classList.toggle('stops', Boolean(action.stops || obstacles));
     present(confirm);
   };

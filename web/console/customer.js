@@ -9,7 +9,7 @@ import { accountActions } from './customers.js';
 import { firm } from './firm.js';
 import { SLOW_MS, live, refresh } from './live.js';
 import { endings } from './money.js';
-import { accountLink, amount, button, capital, copyable, facts, figure, figureWithAsset, hint, label, menu, section, table, timeOf } from './table.js';
+import { accountLink, amount, button, capital, copyable, emailAddress, facts, figure, figureWithAsset, hint, label, menu, section, table, timeOf } from './table.js';
 import { requests, verdicts } from './waiting.js';
 
 const PAGE = 50;
@@ -111,7 +111,7 @@ const profile = (account) => lists(account, 'name,person', ({ name: [{ name } = 
   ['Customer', menu(`customer ${name ?? ''}`.trim(), { id: 'rename', text: name ? 'Change name' : 'Add a name', run: () => rename(account, name) },
     ...[['Reset second factor', 'reset-second-factor'], ['Change e-mail address', 'change-email'], ['Close account', 'close']].map(([text, action]) => person && offer(text, `people ${action}`, { ACCOUNT: account })),
     !person && offer('Close account', 'close-account', { ACCOUNT: account }))],
-  facts('sums', [['Name', name ? h('bdi', {}, name) : null], ['E-mail', person?.email], ...(person ? [['Signed up', timeOf(person.since)],
+  facts('sums', [['Name', name ? h('bdi', {}, name) : null], ['E-mail', emailAddress(person?.email)], ...(person ? [['Signed up', timeOf(person.since)],
     ['Second factor', [person.app && 'authenticator app', person.passkeys > 0 && `passkeys: ${person.passkeys}`].filter(Boolean).join(', ') || label('none', 'warn')]] : [])])));
 
 function notes(account) {

@@ -4,7 +4,7 @@ import { h } from '../dom.js';
 import { offer } from './actions.js';
 import { seesCustomers } from './ask.js';
 import { SLOW_MS, live, refresh } from './live.js';
-import { button, capital, hint, label, menu, section, table } from './table.js';
+import { button, capital, emailAddress, hint, label, menu, section, table } from './table.js';
 import { requests } from './waiting.js';
 
 const MOST = 50;
@@ -42,7 +42,7 @@ function results({ hits, accounts, names = [], emails = [], problem }, sought) {
     const place = what in TABS ? `/${TABS[what]}/${id}` : '';
     const match = [...new Set(matches.map((hit) => `${MATCHES[hit.what] ?? capital(hit.what)} ${hit.what in TABS ? hit.id : ''}`.trim()))].filter(Boolean).join(', ');
     return [account ? h('a', { id: `show-${account}`, href: `#customer/${account}${place}` }, account) : 'none yet',
-      [name && h('bdi', {}, `${name} `), address && h('span', { class: name && 'hint' }, address)], ...(sought ? [match] : []),
+      [name && h('bdi', {}, `${name} `), address && h('span', { class: name && 'hint' }, emailAddress(address))], ...(sought ? [match] : []),
       state.status && label(state.status), state.fee_tier, state.open_orders, state.status && menu(`account ${account}`, ...accountActions(state))];
   };
   return [problem && h('p', { class: 'problem' }, `Only numbers of accounts and open orders were searched. ${problem}`),

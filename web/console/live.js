@@ -17,7 +17,7 @@ function patch(parent, children) {
   }
 }
 
-/** Asks for `path` for as long as it is in the page, and shows what `draw` makes of the answer. */
+/** Asks for `path` for as long as it is in the page, and shows what `draw` makes of the answer. `path` may be a function that asks. */
 export function live(path, draw, periodMs = PERIOD_MS) {
   const problem = h('p', { class: 'problem', role: 'status' });
   const content = h('div', { class: 'content', 'aria-busy': 'true' });
@@ -26,7 +26,7 @@ export function live(path, draw, periodMs = PERIOD_MS) {
   const update = async () => {
     const mine = ++round;
     clearTimeout(timer);
-    const [answer, error] = await ask('GET', path).then((json) => [json], (failure) => [null, failure]);
+    const [answer, error] = await (typeof path === 'function' ? path() : ask('GET', path)).then((json) => [json], (failure) => [null, failure]);
     if (mine !== round || !box.isConnected) {
       return;
     }

@@ -22,7 +22,7 @@ const payable = (rows) => h('div', { id: 'payable', class: 'stack' }, h('h3', {}
   rows.length > 0 && hint('Look for each one on your bank’s statement before you pay or refund it. Leave those that your custodian pays.'),
   table('Payable withdrawals', [...HEADS, ''], rows.map((row) => [...cells(row), actionsOf(row)])));
 
-const unpayable = (rows) => rows.length > 0 && h('div', { id: 'unpayable', class: 'stack' }, h('h3', {}, label('do not pay', 'stop')),
+const unpayable = (rows) => rows.length > 0 && h('div', { id: 'unpayable', class: 'stack' }, h('h3', {}, 'Do not pay'),
   table('Withdrawals that must not be paid', [...HEADS, 'Why not', ''], rows.map((row) => [...cells(row), row.obstacles.map((text) => h('div', {}, capital(text))), actionsOf(row)])));
 
 const open = (rows) => (rows.length === 0 ? hint('None.') : [payable(rows.filter((row) => row.payable)), unpayable(rows.filter((row) => !row.payable))]);

@@ -60,9 +60,14 @@ export const linked = (text) => h('span', {}, ...text.split(/(?<=\baccount )(\d+
  */
 export const checkSubject = (about) => linked(about.replace(/^(\d+\.\d{8}) (\S+)(?= of account )/, (_all, value, asset) => amount(value, asset)));
 
+/** An e-mail address that is too long for its line breaks before the @. */
+export const emailAddress = (text) => text && h('span', {}, ...text.split(/(?=@)/).flatMap((part) => [part, h('wbr')]));
+
+const LONGEST_IBAN = 34;
+
 /** An address or a transaction, which a click copies. */
 export function copyable(text) {
-  const shown = h('code', {}, text);
+  const shown = h('code', { class: text?.length <= LONGEST_IBAN && 'unbroken' }, text);
   return text && h('button', { type: 'button', class: 'copy', title: 'Copy', onclick: () => copy(text, shown) }, shown);
 }
 

@@ -3,7 +3,7 @@
 import { h, notify } from '../dom.js';
 import { form } from '../forms.js';
 import { dialog } from '../dialog.js';
-import { complete, effectOf, offer } from './actions.js';
+import { commandOf, complete, effectOf, offer } from './actions.js';
 import { ask, me, seesCustomers } from './ask.js';
 import { askWithProgress } from './import-progress.js';
 import { live, refresh } from './live.js';
@@ -25,9 +25,9 @@ function decide(what, request) {
       notify(plain(result ?? 'Rejected.'), 'done');
     }
   };
-  const box = dialog(`Request ${request.id}`, form(what === 'approve' ? 'Approve and execute' : 'Reject', send, ...effectOf(request.effect),
+  const box = dialog(`Approval ${request.id}`, form(what === 'approve' ? 'Approve and execute' : 'Reject', send, ...effectOf(request.effect),
     facts('sums', [['Requested by', `${request.person}, ${timeOf(request.time)}`], ['Reason', request.reason], ['Needs a second person', request.second]]),
-    h('pre', { id: 'command' }, request.command)));
+    commandOf(request.command)));
 }
 
 /** A row with the decisions at its end, each named after what it decides on. */
@@ -40,8 +40,10 @@ function entry(key, what, about, ...items) {
 function approval(request) {
   const isOwn = request.person === me.name;
   const may = me.roles.includes(request.role);
-  return entry(`request-${request.id}`, linked(plain(request.effect.split('\n')[0])), `${request.person}, ${ageOf(request.time)}: ${request.reason} · needs ${isOwn ? 'another person' : 'somebody'} with the role ${request.role}`,
-    may && !isOwn && { id: 'approve', text: 'Approve', run: () => decide('approve', request) },
+  const needs = request.ended ? 'its author has lost the role. If the bank has paid, mark it as paid yourself; if not, reject this'
+    : `needs ${isOwn ? 'another person' : 'somebody'} with the role ${request.role}`;
+  return entry(`approval-${request.id}`, linked(plain(request.effect.split('\n')[0])), `${request.person}, ${ageOf(request.time)}: ${request.reason} · ${needs}`,
+    may && !isOwn && !request.ended && { id: 'approve', text: 'Approve', run: () => decide('approve', request) },
     (may || isOwn) && { id: 'reject', text: isOwn ? 'Take back' : 'Reject', run: () => decide('refuse', request) });
 }
 

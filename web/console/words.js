@@ -12,6 +12,9 @@ const marketOf = ({ markets }, symbol) => markets.find((each) => each.symbol ===
 
 const SCALES = { 1: '1 coin', 1000: '1,000 coins', 1000000: '1,000,000 coins' };
 
+const ROLES = { viewer: 'Viewer: sees all but who the customers are', support: 'Support: helps, limits and blocks customers', markets: 'Markets: runs markets and fees',
+  treasury: 'Treasury: moves money, decides on checks', owner: 'Owner: gives access, looks after the cluster' };
+
 const FIELDS = {
   ACCOUNT: ['Account', ''],
   ASSET: ['Asset', ''],
@@ -175,9 +178,10 @@ const ACTIONS = {
   announce: { topic: 'Status page', title: 'Publish a message', fields: { '--incident': ['Incident', '', 'HIDDEN'] } },
   retract: { topic: null, title: 'Take a message back', fields: { NUMBER: ['Message'] } },
 
-  invite: { topic: 'Access', title: 'Invite an operator', about: 'Also changes roles, or replaces a lost password. Another owner must approve it.', fields: { ROLES: ['Roles', ''] },
-    choices: { viewer: 'Viewer: sees all but who the customers are', support: 'Support: helps, limits and blocks customers', markets: 'Markets: runs markets and fees',
-      treasury: 'Treasury: moves money, decides on checks', owner: 'Owner: gives access, looks after the cluster' } },
+  invite: { topic: 'Access', title: 'Invite an operator', fields: { ROLES: ['Roles', ''] }, choices: ROLES,
+    about: 'Also replaces a lost password or phone. An operator keeps the present roles unless you choose some. Another owner must approve it.' },
+  'set-roles': { topic: 'Access', title: 'Change an operator’s roles', fields: { ROLES: ['Roles', ''] }, choices: ROLES },
+  'remove-operator': { topic: 'Access', title: 'Remove an operator', stops: true },
   principal: { topic: 'Access', title: 'Give a key a role', fields: { ROLE: ['Role', ''], PUBLIC_KEY: ['Public key', '64 hex digits.'], '--disable': ['Take the role away', ''] } },
 
   snapshot: { topic: 'Cluster', title: 'Take a snapshot' },

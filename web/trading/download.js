@@ -48,7 +48,7 @@ export const csv = (fields, items) => [fields, ...items.map((item) => fields.map
 
 export const saveRows = (fields, items, name) => save(new Blob([csv(fields, items)], { type: 'text/csv' }), name);
 
-function save(content, name) {
+export function save(content, name) {
   const address = URL.createObjectURL(content);
   h('a', { href: address, download: `${name}.csv` }).click();
   setTimeout(() => URL.revokeObjectURL(address), 60_000);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class ApprovalService {
     private static final Logger LOGGER = LoggerFactory.getLogger(ApprovalService.class);
     private static final int MAX_REASON_LENGTH = 300;
+    private static final int MAX_PROBLEM_LENGTH = 1_000;
     private static final int MAX_JOURNAL_REASON_LENGTH = 64;
 
     /** The form value with which an operator confirms the effect's line that calls a withdrawal not payable. */
@@ -38,17 +40,20 @@ final class ApprovalService {
     private final AuditLog audit;
     private final FourEyesRule fourEyes;
     private final PendingApprovals waiting;
+    private final PeopleFile people;
     private boolean areWaitingAnnounced;
 
     ApprovalService(
             final ConsoleActions actions,
             final AuditLog audit,
             final FourEyesRule fourEyes,
-            final PendingApprovals waiting) {
+            final PendingApprovals waiting,
+            final PeopleFile people) {
         this.actions = actions;
         this.audit = audit;
         this.fourEyes = fourEyes;
         this.waiting = waiting;
+        this.people = people;
     }
 
     /** An operator's request to execute an action. */
@@ -80,20 +85,45 @@ final class ApprovalService {
     Review show(final ConsoleUser person, final ActionRequest wish) {
         require(person, Role.of(wish.action()));
         final AdminRunner.Plan plan = plan(person.name(), wish);
-        return new Review(shown(person.name(), wish, plan), plan.review());
+        if (wish.action().equals("statement")) {
+            audit.noteAccess(person.name(), "looked at a statement: " + plan.command());
+        }
+        final Preview shown = shown(person.name(), wish, plan);
+        final Role role = Role.of(wish.action());
+        if (shown.second() == null || people.hasOther(person.name(), role)) {
+            return new Review(shown, plan.review());
+        }
+        final String second = shown.second() + ". Nobody else has the role " + role.word() + " yet: invite somebody";
+        return new Review(new Preview(shown.command(), shown.effect(), second), plan.review());
     }
 
     Outcome perform(final ConsoleUser person, final ActionRequest wish) {
-        require(person, Role.of(wish.action()));
-        checkReason(wish);
-        final AdminRunner.Plan plan = plan(person.name(), wish);
-        requireConfirmation(person.name(), wish, plan);
+        final AdminRunner.Plan plan = recordingRefusal(person, "tried " + wish.action(), wish.reason(), () -> {
+            require(person, Role.of(wish.action()));
+            checkReason(wish);
+            final AdminRunner.Plan checked = plan(person.name(), wish);
+            requireConfirmation(person.name(), wish, checked);
+            return checked;
+        });
         if (plan.movement() == null) {
             return decide(person.name(), wish, plan);
         }
         // Serialise fund movements, so that concurrent requests cannot exceed the daily limit.
         synchronized (movementLock) {
             return decide(person.name(), wish, plan);
+        }
+    }
+
+    /** Runs the steps that precede an action's own entry in the audit log, and records their failure. */
+    private <T> T recordingRefusal(
+            final ConsoleUser person, final String did, final String reason, final Supplier<T> steps) {
+        try {
+            return steps.get();
+        } catch (final RuntimeException ex) {
+            // Later lines may list the rows of an import.
+            final String problem = firstLine(String.valueOf(ex.getMessage()));
+            audit.noteFailure(person.name(), did, reason, prefix(problem, MAX_PROBLEM_LENGTH));
+            throw ex;
         }
     }
 
@@ -122,9 +152,17 @@ final class ApprovalService {
     }
 
     private synchronized long await(final String person, final ActionRequest wish, final Preview shown) {
-        actions.awaitApproval(wish.action(), values(person, wish), person);
-        audit.note(person, "asked for approval: " + shown.command());
-        return waiting.add(person, Role.of(wish.action()), wish, shown);
+        final AuditLog.Entry entry =
+                audit.begin(person, null, "asked for approval: " + shown.command(), wish.reason(), null, 0);
+        try {
+            actions.awaitApproval(wish.action(), values(person, wish), person);
+            final long id = waiting.add(person, Role.of(wish.action()), wish, shown);
+            audit.end(entry, "Asked for approval " + id + ": " + firstLine(shown.effect()), true);
+            return id;
+        } catch (final RuntimeException ex) {
+            audit.end(entry, String.valueOf(ex.getMessage()), false);
+            throw ex;
+        }
     }
 
     /** Tells the waiting actions once more that they wait, since PostgreSQL may have been upgraded or restored. */
@@ -133,7 +171,9 @@ final class ApprovalService {
             return;
         }
         try {
-            waiting.all().stream().filter(ApprovalService::endsWithdrawal).forEach(this::announce);
+            waiting.all().stream()
+                    .filter(PendingApprovals.Request::endsWithdrawal)
+                    .forEach(this::announce);
             areWaitingAnnounced = true;
         } catch (final UserError ex) {
             // Nothing is payable while PostgreSQL cannot be used, and the next call tries again.
@@ -145,52 +185,59 @@ final class ApprovalService {
         actions.awaitApproval(request.wish().action(), values(request.person(), request.wish()), request.person());
     }
 
-    private static boolean endsWithdrawal(final PendingApprovals.Request request) {
-        return request.wish().action().equals("end-withdrawal");
-    }
-
     List<PendingApprovals.Request> waiting() {
         return waiting.all();
     }
 
     Outcome approve(final ConsoleUser person, final long id) {
         final PendingApprovals.Request request = waiting.find(id);
+        final AdminRunner.Plan plan = recordingRefusal(
+                person, "tried to give " + request.describe(), request.wish().reason(), () -> take(person, request));
+        return new Outcome(execute(request.person(), person.name(), request.wish(), plan), null);
+    }
+
+    /** Checks that an operator may approve a request as it was shown, and removes the request. */
+    private AdminRunner.Plan take(final ConsoleUser person, final PendingApprovals.Request request) {
         require(person, request.role());
         if (request.person().equals(person.name())) {
             throw new RequestRefusal(403, "SECOND_PERSON", "another person must approve your request");
+        }
+        if (request.ended() || !people.record(request.person()).may(request.role())) {
+            throw new UserError(request.person() + " has lost the role for this request, so it cannot be approved");
         }
         final AdminRunner.Plan plan = plan(request.person(), request.wish());
         // Requests stored by earlier versions hold the outcome text instead of the effect text.
         final boolean hasChanged =
                 !List.of(plan.effect(), plan.outcome()).contains(request.shown().effect());
         // A report of a payment lasts until its request is rejected, so that request must stay.
-        if (!hasChanged || !endsWithdrawal(request)) {
-            waiting.take(id);
+        if (!hasChanged || !request.endsWithdrawal()) {
+            waiting.take(request.id());
         }
         if (hasChanged) {
             throw new UserError("its effect has changed: " + plan.effect() + ". Request it again");
         }
-        return new Outcome(execute(request.person(), person.name(), request.wish(), plan), null);
+        return plan;
     }
 
     /** Rejects a pending request. Its author and any operator who could approve it may do so. */
     synchronized void refuse(final ConsoleUser person, final long id) {
         final PendingApprovals.Request request = waiting.find(id);
         if (!request.person().equals(person.name())) {
-            require(person, request.role());
+            recordingRefusal(person, "tried to reject " + request.describe(), "", () -> {
+                require(person, request.role());
+                return null;
+            });
         }
+        audit.note(person.name(), "rejected " + request.describe());
         waiting.take(id);
         // A second click may have left a twin of the request, which still waits.
-        if (endsWithdrawal(request) && waiting.all().stream().noneMatch(other -> isSamePayment(request, other))) {
+        if (request.endsWithdrawal() && waiting.all().stream().noneMatch(other -> isSamePayment(request, other))) {
             actions.refuseApproval(request.wish().action(), values(request.person(), request.wish()));
         }
-        audit.note(
-                person.name(),
-                "rejected " + request.person() + "'s " + request.shown().command());
     }
 
     private static boolean isSamePayment(final PendingApprovals.Request one, final PendingApprovals.Request other) {
-        return endsWithdrawal(other)
+        return other.endsWithdrawal()
                 && Stream.of("ID", "--completed").allMatch(field -> one.wish()
                         .values()
                         .getOrDefault(field, "")
@@ -199,7 +246,7 @@ final class ApprovalService {
     }
 
     private AdminRunner.Plan plan(final String person, final ActionRequest wish) {
-        final AdminRunner.Plan plan = actions.plan(wish.action(), values(person, wish));
+        final AdminRunner.Plan plan = actions.plan(wish.action(), values(person, wish), person);
         return isAlreadyCounted(wish, plan.movement())
                 ? new AdminRunner.Plan(plan.command(), plan.effect(), plan.outcome(), null)
                 : plan;
@@ -220,8 +267,7 @@ final class ApprovalService {
     }
 
     private Preview shown(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
-        return new Preview(
-                plan.command(), plan.effect(), fourEyes.approvalReason(person, wish.action(), plan.movement()));
+        return new Preview(plan.command(), plan.effect(), fourEyes.approvalReason(person, wish, plan.movement()));
     }
 
     private String execute(
@@ -239,7 +285,7 @@ final class ApprovalService {
             values.put(AdminRunner.PLANNED_AMOUNT, Long.toString(movement == null ? 0 : movement.amount()));
             final String result = actions.perform(wish.action(), values, person, second);
             // Record only the first line, because later lines may contain secrets.
-            audit.end(entry, result.lines().findFirst().orElse(""), true);
+            audit.end(entry, firstLine(result), true);
             return result;
         } catch (final RuntimeException ex) {
             audit.end(entry, String.valueOf(ex.getMessage()), false);
@@ -257,8 +303,16 @@ final class ApprovalService {
         final String plain = Normalizer.normalize(person + ": " + wish.reason(), Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .replaceAll("[^ -~]", "?");
-        values.put(ActionForm.REASON, plain.substring(0, Math.min(plain.length(), MAX_JOURNAL_REASON_LENGTH)));
+        values.put(ActionForm.REASON, prefix(plain, MAX_JOURNAL_REASON_LENGTH));
         return values;
+    }
+
+    private static String prefix(final String text, final int maxLength) {
+        return text.substring(0, Math.min(text.length(), maxLength));
+    }
+
+    private static String firstLine(final String text) {
+        return text.lines().findFirst().orElse("");
     }
 
     private static void checkReason(final ActionRequest wish) {

@@ -1,9 +1,12 @@
 package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.cli.base.Dates;
 import io.unidatum.exchange.cli.base.UserError;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * A request from the operators' page.
@@ -11,8 +14,10 @@ import java.util.Map;
  * @param person the caller, or null before login.
  * @param session the caller's session, or null before login.
  * @param body the JSON body, or the query parameters if there is no body.
+ * @param address the caller's IP address.
+ * @param agent the name of the caller's browser.
  */
-record Call(ConsoleUser person, LoginSessions.Session session, JsonNode body, String from) {
+record Call(ConsoleUser person, LoginSessions.Session session, JsonNode body, String address, String agent) {
     private static final int MAX_TEXT_LENGTH = 1_000;
 
     /** A text field of the body; null if it is missing or empty. */
@@ -34,6 +39,29 @@ record Call(ConsoleUser person, LoginSessions.Session session, JsonNode body, St
 
     long number(final String field) {
         return body.path(field).asLong(-1);
+    }
+
+    /** A query parameter that is a whole number and not negative. */
+    long number(final String field, final long absent) {
+        final String text = text(field);
+        final long number = text == null ? absent : AdminViews.number(text);
+        if (number < 0) {
+            throw new UserError(field + " must be a whole number");
+        }
+        return number;
+    }
+
+    LocalDate day(final String field, final LocalDate absent) {
+        final String text = text(field);
+        try {
+            return text == null ? absent : new Dates.Day().convert(text);
+        } catch (final TypeConversionException ex) {
+            throw new UserError(ex.getMessage());
+        }
+    }
+
+    String from() {
+        return address + " " + agent;
     }
 
     ApprovalService.ActionRequest actionRequest() {

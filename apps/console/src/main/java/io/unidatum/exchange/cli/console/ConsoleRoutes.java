@@ -18,6 +18,7 @@ final class ConsoleRoutes {
     private final PeopleService people;
     private final ApprovalService approvals;
     private final AuditLog audit;
+    private final AuditService auditPages;
     private final Overview overview;
     private final NamedQueries queries;
     private final CustomerService customers;
@@ -37,6 +38,7 @@ final class ConsoleRoutes {
         this.approvals = approvals;
         this.audit = audit;
         this.overview = overview;
+        auditPages = new AuditService(audit);
         queries = new NamedQueries(runner::database);
         revenue = new RevenueService(runner::database);
         customers = new CustomerService(runner, queries, audit);
@@ -65,12 +67,14 @@ final class ConsoleRoutes {
         routes.put("GET /api/session", people::currentUser);
         routes.put("POST /api/session/end", people::end);
         routes.put("GET /api/people", people::list);
-        routes.put("POST /api/people/dismiss", people::dismiss);
         routes.put("GET /api/overview", call -> overview.report());
         routes.put("GET /api/markets", call -> runner.read(AdminViews::markets));
         routes.put("GET /api/last-day", call -> queries.query(call.person(), List.of("last-day"), Map.of()));
         routes.put("GET /api/revenue", revenue::report);
-        routes.put("GET /api/revenue/file", revenue::file);
+        routes.put("GET /api/revenue/file", call -> {
+            audit.noteAccess(call.person().name(), "downloaded a revenue report");
+            return revenue.file(call);
+        });
         routes.put("GET /api/revenue/overview", call -> revenue.overview());
         routes.put("GET /api/revenue/uncollected", call -> runner.read(RevenueService::uncollected));
         routes.put("GET /api/status", call -> queries.status());
@@ -88,13 +92,8 @@ final class ConsoleRoutes {
                 "GET /api/deposit-instructions",
                 call -> queries.query(call.person(), List.of("deposit-instructions"), Map.of()));
         routes.put("GET /api/approvals", this::approvals);
-        routes.put(
-                "GET /api/audit",
-                call -> call.person().seesCustomers()
-                        ? audit.newest()
-                        : audit.newest().stream()
-                                .map(AuditLog.Entry::withoutCustomers)
-                                .toList());
+        routes.put("GET /api/audit", auditPages::page);
+        routes.put("GET /api/audit/file", auditPages::file);
         routes.put("GET /api/actions", call -> approvals.offered(call.person()));
         routes.put("POST /api/actions/show", this::show);
         routes.put("GET /api/actions/progress", call -> runner.importProgress());
@@ -129,6 +128,7 @@ final class ConsoleRoutes {
                         "person", request.person(),
                         "time", request.time(),
                         "role", request.role(),
+                        "ended", request.ended(),
                         "command", shown.apply(request.shown().command()),
                         "effect", shown.apply(request.shown().effect()),
                         "reason", shown.apply(request.wish().reason()),

@@ -41,6 +41,7 @@ final class ConsoleServer implements AutoCloseable {
     /** Leaves room for the largest file of an import, in Base64. */
     private static final int MAX_ACTION_BODY = 3 * 1024 * 1024;
 
+    private static final int MAX_AGENT_LENGTH = 120;
     private static final long START_S = 10;
 
     private final PeopleService people;
@@ -133,15 +134,19 @@ final class ConsoleServer implements AutoCloseable {
     private Call call(final RoutingContext ctx, final JsonNode body, final Cookie cookie, final boolean requiresLogin) {
         final HttpServerRequest request = ctx.request();
         final String agent = String.valueOf(request.getHeader("User-Agent"));
-        final String from =
-                request.remoteAddress().hostAddress() + " " + agent.substring(0, Math.min(agent.length(), 120));
+        people.readInvitations();
         final LoginSessions.Session session =
                 requiresLogin ? people.session(cookie == null ? null : cookie.getValue()) : null;
         final ConsoleUser person = session == null ? null : people.person(session);
         if (requiresLogin && person == null) {
             throw new RequestRefusal(401, "LOG_IN", "log in first");
         }
-        return new Call(person, session, body, from);
+        return new Call(
+                person,
+                session,
+                body,
+                request.remoteAddress().hostAddress(),
+                agent.substring(0, Math.min(agent.length(), MAX_AGENT_LENGTH)));
     }
 
     private static void respond(final RoutingContext ctx, final Object result) {

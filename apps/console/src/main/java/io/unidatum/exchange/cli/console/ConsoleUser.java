@@ -1,19 +1,25 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.base.UserError;
+import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A user of the operators' page.
  *
  * @param password the password hash, or null for login by invitation only, which is limited to development.
  * @param secret the TOTP secret in hex, or null if there is no password.
- * @param invited the creation time of the last accepted invitation in epoch milliseconds; that invitation and all older
- *     ones are invalid.
+ * @param invited the time in epoch milliseconds up to which invitations for this name are invalid.
  */
 record ConsoleUser(String name, Set<Role> roles, String password, String secret, long invited) {
     /** Names are short because they prefix each reason in the journal, which is limited to 64 characters. */
     private static final String FORM = "[a-z][a-z0-9.-]{1,15}";
+
+    ConsoleUser {
+        // The page lists the roles in this order.
+        roles = roles.isEmpty() ? Set.of() : EnumSet.copyOf(roles);
+    }
 
     /** Returns the name if it is valid, and throws otherwise. */
     static String checkName(final String name) {
@@ -34,8 +40,18 @@ record ConsoleUser(String name, Set<Role> roles, String password, String secret,
     }
 
     /** Returns a record with no roles. It is kept so that earlier invitations for this name stay invalid. */
-    static ConsoleUser dismissed(final String name, final long now) {
-        return new ConsoleUser(name, Set.of(), null, null, now);
+    ConsoleUser dismissed(final long now) {
+        return new ConsoleUser(name, Set.of(), null, null, Math.max(invited, now));
+    }
+
+    /** Returns this user with other roles, and without the invitations that were made until {@code now}. */
+    ConsoleUser with(final Set<Role> newRoles, final long now) {
+        return new ConsoleUser(name, newRoles, password, secret, Math.max(invited, now));
+    }
+
+    /** Like {@link #with}, but adds no role. */
+    ConsoleUser keeping(final Set<Role> kept, final long now) {
+        return with(roles.stream().filter(kept::contains).collect(Collectors.toSet()), now);
     }
 
     @Override

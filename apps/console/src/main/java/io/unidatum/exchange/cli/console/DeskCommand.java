@@ -22,8 +22,10 @@ import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.web.Brand;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,10 +41,12 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Example: exchange desk --invite ana --roles owner,treasury",
-            "prints a link, valid for an hour, with which Ana chooses her password. It also replaces a lost one."
+            "prints a link, valid for an hour, with which Ana chooses her password.",
+            "Without --roles, it replaces an operator's lost password, and keeps the roles."
         })
 public final class DeskCommand extends ClusterCommand implements UsesRunningSettings, ProcessCommand {
-    private static final String ALL_ROLES = "support,markets,treasury,owner";
+    /** Holds the port of a page that may have chosen its own. */
+    private static final String PORT_FILE = "port";
 
     @Mixin
     private OperatorSettings operator;
@@ -71,8 +75,8 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
     @Option(
             names = "--roles",
             paramLabel = "ROLES",
-            defaultValue = ALL_ROLES,
-            description = "With --invite: viewer, support, markets, treasury, owner; separate several with commas")
+            description = "With --invite: viewer, support, markets, treasury, owner; separate several with commas. "
+                    + "Other roles end at once. Default: the operator's present roles; all for the first operator")
     private String roles;
 
     private final SettingSource source;
@@ -94,19 +98,19 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
     public Integer call() {
         final Ed25519Key key = operator.key(data);
         if (invited != null) {
-            print(link(key, ConsoleUser.checkName(invited), Role.parse(roles)));
+            invite(key);
             return 0;
         }
         final TlsFiles files = tls.files(data);
-        if (gateway.ctx.testAccounts && desk.port == new DeskSettings().port) {
-            // The vault started by 'run' has the same default port. The link printed below shows the actual port.
+        if (mayChoosePort()) {
             desk.port = RequiredPorts.portOrEphemeral(desk.host, desk.port);
+            portFile().write(desk.port);
         }
         final Brand branding = brand.get();
         branding.logoFile = branding.logoFile == null ? null : data.resolve(branding.logoFile);
         return Serving.until("desk", data, serving -> {
             final OperatorConsole running = new OperatorConsole(
-                    data.dataDir().resolve("desk"),
+                    folder(),
                     new OperatorConsole.Address(desk.host, desk.port, files, branding),
                     new OperatorConsole.Exchange(
                             source, key, cluster.members(), network.ownHost(), processes(), desk.prometheus()),
@@ -114,10 +118,40 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
                     new Passwords());
             if (gateway.ctx.testAccounts) {
                 // Anyone can already use the test accounts of this exchange, so it is safe to print an invitation.
-                print("The operators' page, link valid for an hour: " + link(key, "developer", Role.parse(ALL_ROLES)));
+                final Invitation invitation =
+                        new Invitation("developer", EnumSet.allOf(Role.class), System.currentTimeMillis());
+                print("The operators' page, link valid for an hour: " + link(key, invitation));
             }
             return running;
         });
+    }
+
+    private void invite(final Ed25519Key key) {
+        final Invitation invitation = new Invitation(
+                ConsoleUser.checkName(invited), roles == null ? null : Role.parse(roles), System.currentTimeMillis());
+        // The page decides when the link is opened. This only refuses early what the page would refuse.
+        invitation.grant(new PeopleFile(folder().resolve(PeopleFile.NAME)));
+        // The first invitation takes nothing away, so it need not wait for the page's first start.
+        if (roles != null || Files.exists(folder())) {
+            new InvitationNotices(folder()).post(invitation);
+        }
+        if (mayChoosePort()) {
+            desk.port = portFile().read().orElse(desk.port);
+        }
+        print(link(key, invitation));
+    }
+
+    /** The vault that {@code run} starts has the same default port. */
+    private boolean mayChoosePort() {
+        return gateway.ctx.testAccounts && desk.port == new DeskSettings().port;
+    }
+
+    private JsonFile<Integer> portFile() {
+        return new JsonFile<>(folder().resolve(PORT_FILE), Integer.class);
+    }
+
+    private Path folder() {
+        return data.dataDir().resolve("desk");
     }
 
     private void print(final String line) {
@@ -125,10 +159,10 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
         out().flush();
     }
 
-    private String link(final Ed25519Key key, final String name, final Set<Role> given) {
+    private String link(final Ed25519Key key, final Invitation invitation) {
         final String scheme = tls.files(data).isPresent() ? "https" : "http";
         return scheme + "://" + BindSettings.connectHost(desk.host) + ":" + desk.port + "/#invitation="
-                + new Invitation(name, given, System.currentTimeMillis()).sign(key);
+                + invitation.sign(key);
     }
 
     private List<MonitoredProcess> processes() {

@@ -13,22 +13,29 @@ final class FourEyesRule {
 
     /** Actions that grant access. They always need approval, because the access could be used to bypass this rule. */
     private static final Set<String> ACCESS =
-            Set.of("principal", "api-key", "people reset-second-factor", "people change-email", ConsoleActions.INVITE);
+            Set.of("principal", "api-key", "people reset-second-factor", "people change-email");
 
     private final Map<String, Long> limits;
+    private final OperatorActions operators;
     private final AuditLog audit;
     private final InstantSource clock;
 
     /** Creates the rule with each operator's daily limit per asset. The limit for unlisted assets is zero. */
-    FourEyesRule(final Map<String, Long> limits, final AuditLog audit, final InstantSource clock) {
+    FourEyesRule(
+            final Map<String, Long> limits,
+            final OperatorActions operators,
+            final AuditLog audit,
+            final InstantSource clock) {
         this.limits = limits;
+        this.operators = operators;
         this.audit = audit;
         this.clock = clock;
     }
 
     /** The reason why an action needs a second person; null if it needs none. */
-    String approvalReason(final String person, final String action, final Movement movement) {
-        if (ACCESS.contains(action)) {
+    String approvalReason(final String person, final ApprovalService.ActionRequest wish, final Movement movement) {
+        final String action = wish.action();
+        if (ACCESS.contains(action) || operators.givesAccess(action, wish.values())) {
             return "it gives access";
         }
         if (action.equals("people close")) {

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,18 +19,69 @@ import java.util.stream.Collectors;
  * An invitation that lets an operator set a first password or replace a lost one. It is signed with the operator key,
  * so it can be created without contacting the running process.
  *
+ * @param roles null to keep the operator's roles.
  * @param made the creation time in epoch milliseconds.
+ * @param owners the owners who have requested and approved it on the page; empty if it is from the command line.
  */
-record Invitation(String name, Set<Role> roles, long made) {
+record Invitation(String name, Set<Role> roles, long made, List<String> owners) {
     static final Duration LIFETIME = Duration.ofHours(1);
 
+    private static final String SAME_ROLES = "same";
     private static final String DOMAIN = "io.unidatum.exchange invitation v1\n";
     private static final String SECRET_DOMAIN = "io.unidatum.exchange second factor v1\n";
 
+    Invitation(final String name, final Set<Role> roles, final long made) {
+        this(name, roles, made, List.of());
+    }
+
+    /**
+     * Returns the roles that accepting the invitation would give now.
+     *
+     * @throws RequestRefusal if it has been used or replaced, or if the access of one of its owners has changed.
+     */
+    Set<Role> grant(final PeopleFile people) {
+        // An owner has seen the link, and must not come back through it after being removed.
+        final boolean hasOwners =
+                owners.stream().map(people::record).allMatch(owner -> owner.may(Role.OWNER) && owner.invited() < made);
+        final ConsoleUser before = people.record(name);
+        if (before.invited() >= made || !hasOwners) {
+            throw invalid();
+        }
+        if (roles != null) {
+            return roles;
+        }
+        if (before.may(Role.VIEWER)) {
+            return before.roles();
+        }
+        if (people.hasOther(name, Role.VIEWER)) {
+            throw new UserError(name + " is not an operator yet, so the invitation must name the roles with --roles");
+        }
+        return EnumSet.allOf(Role.class);
+    }
+
+    String describe() {
+        return name + (roles == null ? " without naming roles" : " as " + Role.words(roles));
+    }
+
+    /** Returns all fields as words that are separated by spaces. */
+    String text() {
+        final String roleWords =
+                roles == null ? SAME_ROLES : roles.stream().map(Role::word).collect(Collectors.joining(","));
+        return (made + " " + name + " " + roleWords + " " + String.join(" ", owners)).strip();
+    }
+
+    static Invitation parse(final String text) {
+        final List<String> words = List.of(text.split(" "));
+        return new Invitation(
+                words.get(1),
+                words.get(2).equals(SAME_ROLES) ? null : Role.parse(words.get(2)),
+                Long.parseLong(words.get(0)),
+                words.subList(3, words.size()));
+    }
+
     /** Signs the invitation and returns a token for a link. */
     String sign(final Ed25519Key key) {
-        final String text =
-                made + " " + name + " " + roles.stream().map(Role::word).collect(Collectors.joining(","));
+        final String text = text();
         final Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         return encoder.encodeToString(bytes(text)) + "." + encoder.encodeToString(key.sign(bytes(DOMAIN + text)));
     }
@@ -39,8 +93,7 @@ record Invitation(String name, Set<Role> roles, long made) {
             final String text = new String(decoder.decode(parts[0]), StandardCharsets.UTF_8);
             if (parts.length == 2
                     && Ed25519Key.verify(key.publicKey(), bytes(DOMAIN + text), decoder.decode(parts[1]))) {
-                final String[] words = text.split(" ");
-                final Invitation invitation = new Invitation(words[1], Role.parse(words[2]), Long.parseLong(words[0]));
+                final Invitation invitation = parse(text);
                 if (now.toEpochMilli() - invitation.made <= LIFETIME.toMillis()) {
                     return invitation;
                 }

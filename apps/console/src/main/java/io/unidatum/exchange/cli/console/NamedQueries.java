@@ -24,10 +24,11 @@ import javax.sql.DataSource;
 
 /** Runs the named statements of {@code records.sql}, subject to the operator's roles. Thread safe. */
 final class NamedQueries {
+    static final String HAS_PEOPLE_SCHEMA = "SELECT to_regclass('people.support_request') IS NOT NULL";
+
     private static final Pattern STATEMENT =
             Pattern.compile("(?ms)^-- ([a-z-]+)( personal)?( people)?( paged)?\n(.*?);$");
     private static final Pattern VALUE = Pattern.compile("(?<!:):([a-z]+)");
-    private static final String HAS_PEOPLE_SCHEMA = "SELECT to_regclass('people.support_request') IS NOT NULL";
 
     /** A column that names a customer, in lists that every operator may read. */
     private static final String PERSONAL_COLUMN = "beneficiary";

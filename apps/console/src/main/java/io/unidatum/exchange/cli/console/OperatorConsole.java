@@ -19,6 +19,9 @@ final class OperatorConsole implements AutoCloseable {
     private final AdminRunner runner;
     private final AuditLog audit;
     private final Overview overview;
+    private final LoginSessions sessions;
+    private final FailedLogIns failedLogIns;
+    private final Housekeeping housekeeping = new Housekeeping();
     private final ConsoleServer server;
 
     /** Starts to serve the page. The cluster need not be reachable yet. */
@@ -30,22 +33,33 @@ final class OperatorConsole implements AutoCloseable {
             final Passwords passwords) {
         final InstantSource clock = InstantSource.system();
         audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
-        final PeopleFile file = new PeopleFile(folder.resolve("people.json"));
+        final PeopleFile file = new PeopleFile(folder.resolve(PeopleFile.NAME));
+        sessions = new LoginSessions(audit, clock);
+        failedLogIns = new FailedLogIns(audit, clock);
         runner = new AdminRunner(exchange.settings, exchange.key, exchange.members, exchange.ownHost);
         overview = new Overview(exchange.processes, new Alarms(exchange.prometheus));
         try {
-            final PeopleService people = new PeopleService(
+            final PendingApprovals waiting = new PendingApprovals(folder.resolve("waiting.json"), audit, clock);
+            final OrphanedSupportRequests orphans =
+                    new OrphanedSupportRequests(folder.resolve("former-support.json"), runner::database, audit);
+            final OperatorAccess access =
+                    new OperatorAccess(file, sessions, waiting, orphans, new InvitationNotices(folder), audit, clock);
+            final LoginService logins = new LoginService(
+                    new LoginService.Settings(address.brand.name.text(), passwords, exchange.key, rules.isDevelopment),
                     file,
-                    new LoginService(
-                            address.brand.name.text(), file, passwords, exchange.key, rules.isDevelopment, clock),
-                    new LoginSessions(clock),
+                    access,
+                    new LoginGuard(folder.resolve("log-ins.json"), clock),
+                    failedLogIns,
                     audit,
                     clock);
+            final PeopleService people = new PeopleService(file, logins, sessions, audit, access);
+            final OperatorActions operators = new OperatorActions(file, access, audit, exchange.key, clock);
             final ApprovalService approvals = new ApprovalService(
-                    new ConsoleActions(runner, exchange.key, clock),
+                    new ConsoleActions(runner, operators),
                     audit,
-                    new FourEyesRule(rules.limits, audit, clock),
-                    new PendingApprovals(folder.resolve("waiting.json"), clock));
+                    new FourEyesRule(rules.limits, operators, audit, clock),
+                    waiting,
+                    file);
             server = new ConsoleServer(
                     address.host,
                     address.port,
@@ -53,6 +67,13 @@ final class OperatorConsole implements AutoCloseable {
                     address.brand,
                     new ConsoleRoutes(runner, people, approvals, audit, overview),
                     people);
+            housekeeping.start(List.of(
+                    access::readNotices,
+                    access::endUnauthorisedRequests,
+                    waiting::endExpired,
+                    sessions::endExpired,
+                    failedLogIns::endPeriodIfDue,
+                    orphans::reject));
         } catch (final RuntimeException ex) {
             CloseHelper.closeAll(overview, runner, audit);
             throw ex;
@@ -80,6 +101,6 @@ final class OperatorConsole implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(server, overview, runner, audit);
+        CloseHelper.closeAll(server, housekeeping, sessions, failedLogIns, overview, runner, audit);
     }
 }

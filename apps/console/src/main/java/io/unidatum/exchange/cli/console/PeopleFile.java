@@ -4,10 +4,13 @@ import io.unidatum.exchange.cli.base.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Stores the users of the operators' page in a file that only its owner can read. Thread safe. */
 final class PeopleFile {
+    static final String NAME = "people.json";
+
     private final JsonFile<ConsoleUser[]> file;
     private final Map<String, ConsoleUser> people = new TreeMap<>();
 
@@ -23,6 +26,26 @@ final class PeopleFile {
     /** Finds a person by name; null if there is none. */
     synchronized ConsoleUser find(final String name) {
         return people.get(name);
+    }
+
+    /** Returns a name's record, which has no roles if the name is unknown or its operator has been removed. */
+    synchronized ConsoleUser record(final String name) {
+        return people.getOrDefault(name, new ConsoleUser(name, Set.of(), null, null, 0));
+    }
+
+    /** Returns an operator who can log in, and throws if there is none of this name. */
+    ConsoleUser active(final String name) {
+        final ConsoleUser person = record(name);
+        if (!person.may(Role.VIEWER)) {
+            throw new UserError("there is no operator named " + name);
+        }
+        return person;
+    }
+
+    /** Returns whether anybody but the named operator has a role. */
+    synchronized boolean hasOther(final String name, final Role role) {
+        return people.values().stream()
+                .anyMatch(person -> person.may(role) && !person.name().equals(name));
     }
 
     synchronized List<ConsoleUser> all() {

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
-import io.unidatum.exchange.cli.base.Dates;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.FeeSource;
 import io.unidatum.exchange.cli.operator.state.StateSource;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import picocli.CommandLine.TypeConversionException;
 
 /** Serves the revenue report, and the fees that wait to be collected. Thread safe. */
 final class RevenueService {
@@ -49,8 +47,8 @@ final class RevenueService {
                     .filter(each -> each.toString().equals(by))
                     .findFirst()
                     .orElseThrow(() -> new UserError("by must be day, asset or market"));
-            final LocalDate through = day(call.text("through"), today());
-            return new Selection(grouping, day(call.text("from"), defaultStart(through)), through);
+            final LocalDate through = call.day("through", today());
+            return new Selection(grouping, call.day("from", defaultStart(through)), through);
         }
 
         RevenueReport read(final Connection connection) throws SQLException {
@@ -147,14 +145,6 @@ final class RevenueService {
     private static List<String> warnings(final RevenueReport report, final boolean isCurrent) {
         return Stream.concat(report.warnings().stream(), isCurrent ? Stream.empty() : Stream.of(BEHIND))
                 .toList();
-    }
-
-    private static LocalDate day(final String text, final LocalDate absent) {
-        try {
-            return text == null ? absent : new Dates.Day().convert(text);
-        } catch (final TypeConversionException ex) {
-            throw new UserError(ex.getMessage());
-        }
     }
 
     private static LocalDate today() {

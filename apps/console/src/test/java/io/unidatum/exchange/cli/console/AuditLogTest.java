@@ -2,10 +2,14 @@ package io.unidatum.exchange.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +39,40 @@ class AuditLogTest {
                     .extracting(entry -> entry.time() / 60_000 + " " + entry.person() + " " + entry.did())
                     .containsExactly(
                             "60 ben 1001", "60 ana 1002", "60 ana 1001", "0 ben 1001", "0 ana 1002", "0 ana 1001");
+        }
+    }
+
+    @Test
+    void shouldNotLoseTheEntryAfterHalfALine() throws IOException {
+        final Path file = folder.resolve("audit.jsonl");
+        try (AuditLog log = new AuditLog(file, () -> now)) {
+            log.note("ana", "before");
+        }
+        Files.write(file, new byte[] {'{', '"', (byte) 0xc3}, StandardOpenOption.APPEND);
+        try (AuditLog log = new AuditLog(file, () -> now)) {
+            log.note("ana", "after");
+        }
+
+        try (AuditLog log = new AuditLog(file, () -> now)) {
+            assertThat(log.newest())
+                    .extracting(entry -> entry.id() + " " + entry.did())
+                    .containsExactly("2 after", "1 before");
+        }
+    }
+
+    @Test
+    void shouldRememberTheDaysMovementsBehindManyEntriesAfterARestart() throws IOException {
+        final Path file = folder.resolve("audit.jsonl");
+        final String line = """
+                {"id":%d,"time":0,"person":"ana","did":"","reason":"","asset":%s,"amount":5,"result":"","done":true}""";
+        Files.write(
+                file,
+                IntStream.rangeClosed(1, 3_000)
+                        .mapToObj(id -> line.formatted(id, id == 1 ? "\"USD\"" : null))
+                        .toList());
+
+        try (AuditLog log = new AuditLog(file, () -> now)) {
+            assertThat(log.newest()).hasSize(1_000).anyMatch(entry -> "USD".equals(entry.asset()));
         }
     }
 

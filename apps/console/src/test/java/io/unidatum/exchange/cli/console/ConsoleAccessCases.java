@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import java.io.IOException;
@@ -39,6 +40,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
 
     @Test
     void shouldRequireTwoOwnersToInviteAnOperator() {
+        enter("dirk", Role.OWNER);
         visit("people");
         browser.click("#invite");
         browser.type("#field-name", "Cy");
@@ -55,6 +57,52 @@ abstract class ConsoleAccessCases extends ConsoleCases {
         operator = null;
         browser.open(browser.text("#result").lines().skip(1).findFirst().orElseThrow());
         browser.awaitText("#view", "You are cy");
+    }
+
+    @Test
+    void shouldChangeRolesAndRemoveAnOperatorWithAReason() {
+        enter("rolf", Role.SUPPORT, Role.MARKETS);
+        visit("people");
+        choose("rolf-as-viewer-support-markets", "change-roles");
+        browser.click("#choice-markets");
+        review("moves to support");
+        browser.saveScreenshot("roles");
+        carryOut("The roles of rolf are now support");
+        choose("rolf-as-viewer-support", "remove");
+        confirm("has left", "rolf is removed");
+
+        visit("audit");
+        browser.type("#audit-find", "Removed ROLF" + Keys.ENTER);
+        awaitRow("rolf is removed remove the operator rolf has left");
+        assertThat(browser.findings()).isEmpty();
+        browser.saveScreenshot("audit-search");
+    }
+
+    @Test
+    void shouldPageThroughTheAuditLogAndDownloadIt() {
+        visit("overview");
+        browser.run("""
+                return Promise.all(Array.from({length: 101}, (_, i) => fetch('api/actions/perform',
+                  {method: 'POST', headers: {'X-Desk': 1}, body: JSON.stringify({action: 'drill', reason: `=${i}`})})))
+                  .then(() => 0)""");
+        visit("audit/tried drill");
+        browser.click("#older-entries");
+        browser.awaitText("#newer-entries", "Newer");
+        assertThat(browser.run("return document.querySelectorAll('tbody tr').length"))
+                .isEqualTo(1L);
+
+        browser.run(
+                "URL.createObjectURL = (file) => { file.text().then((text) => { window.saved = text; }); return '#'; };"
+                        + " HTMLAnchorElement.prototype.click = () => {}; window.saved = ''");
+        browser.click("[aria-label='Audit log'] .file");
+        await().untilAsserted(() -> assertThat(browser.run("return window.saved"))
+                .asString()
+                .contains(",tried drill,'=100,not done,")
+                .hasLineCount(102));
+
+        browser.run("document.querySelector('#audit-through').value = '2020-01-31'");
+        browser.click("#search-audit");
+        browser.awaitText("#view", "No entry matches");
     }
 
     @Test

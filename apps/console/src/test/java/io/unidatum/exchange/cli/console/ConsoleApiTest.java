@@ -5,6 +5,7 @@ import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.limitOrder;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,10 +39,12 @@ class ConsoleApiTest {
 
     private static ConsoleExchange exchange;
     private static RestDriver rest;
+    private static Path dataDir;
 
     @BeforeAll
     static void start(@TempDir final Path folder) throws IOException {
-        exchange = new ConsoleExchange(folder, 3);
+        dataDir = folder;
+        exchange = new ConsoleExchange(folder.resolve("desk"), 3);
         rest = new RestDriver(RestDriver.newHttp1Client(TIMEOUT), "127.0.0.1", exchange.port(), TIMEOUT);
     }
 
@@ -315,6 +318,140 @@ class ConsoleApiTest {
         assertThat(ida.post("actions/show", deposit).text("effect")).contains("is similar to \"Wire-A\"");
     }
 
+    @Test
+    void shouldKeepAnOperatorsRolesInANewInvitation() throws Exception {
+        Operator.enrol("bea", Role.SUPPORT);
+
+        assertThat(Operator.accept(inviteOnHost("bea")).roles()).isEqualTo("[viewer,support]");
+        assertThatThrownBy(() -> inviteOnHost("bae")).hasMessageContaining("must name the roles");
+    }
+
+    @Test
+    void shouldEndTheRolesThatAnInvitationOnTheHostLeavesOut() throws Exception {
+        final Operator cal = Operator.enrol("cal", Role.SUPPORT, Role.TREASURY);
+        final String request = cal.perform("adjust", "'ACCOUNT': '1002', 'ASSET': 'USD', 'AMOUNT': '500'")
+                .text("waiting");
+        final String earlier = inviteOnHost("cal", "--roles", "treasury,support,owner");
+
+        final String later = inviteOnHost("cal", "--roles", "support,markets");
+
+        assertThat(cal.roles()).isEqualTo("[viewer,support]");
+        assertThat(open(earlier).errorCode()).isEqualTo("INVITATION_OVER");
+        assertThat(Operator.enrol("cat", Role.TREASURY).approve(request).errorCode())
+                .isEqualTo("NOT_FOUND");
+        assertThat(cal.get("audit").toString())
+                .contains("invited cal as support, markets", "ended approval " + request + " of cal");
+        assertThat(Operator.accept(later).roles()).isEqualTo("[viewer,support,markets]");
+    }
+
+    @Test
+    void shouldTakeARoleAwayAtOnceAndGiveOneOnlyWithApproval() throws Exception {
+        final Operator dan = Operator.enrol("dan", Role.SUPPORT, Role.TREASURY);
+        final Operator one = Operator.enrol("don", Role.OWNER);
+        final Operator two = Operator.enrol("dot", Role.OWNER);
+        final String stale = one.perform("set-roles", "'NAME': 'dan', 'ROLES': 'support,treasury,markets'")
+                .text("waiting");
+
+        final String request = one.perform("set-roles", "'NAME': 'dan', 'ROLES': 'treasury,markets'")
+                .text("waiting");
+
+        assertThat(dan.perform("kill-switch", "'ACCOUNT': '1002'").errorCode()).isEqualTo("ROLE_NEEDED");
+        assertThat(dan.roles()).isEqualTo("[viewer,treasury]");
+        assertThat(two.approve(stale).errorCode()).isEqualTo("NOT_FOUND");
+        two.approve(request);
+        assertThat(dan.roles()).isEqualTo("[viewer,markets,treasury]");
+        one.perform("set-roles", "'NAME': 'dan', 'ROLES': 'viewer'");
+        assertThat(dan.roles()).isEqualTo("[viewer]");
+        assertThat(one.perform("set-roles", "'NAME': 'don', 'ROLES': 'viewer'").error())
+                .contains("only another owner");
+    }
+
+    @Test
+    void shouldEndARemovedOperatorsRequestsAndInvitations() throws Exception {
+        final Operator eda = Operator.enrol("eda", Role.values());
+        final Operator eve = Operator.enrol("eve", Role.values());
+        final String request = eda.perform("adjust", "'ACCOUNT': '1002', 'ASSET': 'USD', 'AMOUNT': '500'")
+                .text("waiting");
+        final String link = eda.approve(eve.perform("invite", "'NAME': 'emil', 'ROLES': 'owner'")
+                        .text("waiting"))
+                .text("result");
+        final String token = link.substring(link.indexOf('=') + 1);
+        assertThat(open(token).status()).isEqualTo(200);
+        exchange.execute("""
+                INSERT INTO people.support_request (account, kind, email, asked_by, approved_by)
+                VALUES (1002, 'email', 'thief@example.org', 'eda', 'eve'), (1003, 'close', NULL, 'eve', NULL)""");
+
+        assertThat(eve.perform("remove-operator", "'NAME': 'eda'").text("result"))
+                .isEqualTo("eda is removed");
+
+        assertThat(eda.send("GET", "session", null).errorCode()).isEqualTo("LOG_IN");
+        assertThat(eve.approve(request).errorCode()).isEqualTo("NOT_FOUND");
+        assertThat(open(token).errorCode()).isEqualTo("INVITATION_OVER");
+        await().until(() ->
+                exchange.number("SELECT min(account) FROM people.support_request WHERE ended_at IS NULL") == 1003);
+    }
+
+    @Test
+    void shouldKeepAWithdrawalUnpayableThatARemovedOperatorHasMarkedAsPaid() throws Exception {
+        final long id = withdraw(500, "accepted");
+        final String request = Operator.enrol("fay", Role.TREASURY)
+                .perform("end-withdrawal", "'ID': '" + id + "', '--completed': 'wire-7'")
+                .text("waiting");
+        final Operator fox = Operator.enrol("fox", Role.OWNER, Role.TREASURY);
+
+        fox.perform("remove-operator", "'NAME': 'fay'");
+        Operator.accept(inviteOnHost("fay", "--roles", "treasury"));
+
+        assertThat(fox.approve(request).error()).contains("fay has lost the role");
+        assertThat(listed(fox, id)).contains("\"payable\":false");
+        fox.post("actions/refuse", "{\"id\": " + request + "}");
+        assertThat(listed(fox, id)).contains("\"payable\":true");
+    }
+
+    @Test
+    void shouldRecordRefusalsAndEndedSessions() throws Exception {
+        final Operator gia = Operator.enrol("gia", Role.TREASURY);
+        final Operator gus = Operator.enrol("gus", Role.OWNER);
+        final String request = gia.perform("adjust", "'ACCOUNT': '1002', 'ASSET': 'USD', 'AMOUNT': '500'")
+                .text("waiting");
+        gus.approve(request);
+        gia.perform("halt", "'SYMBOL': 'BTC/USD'");
+        gia.post("session", "{\"name\": \"gia\", \"password\": \"correct horse battery\", \"code\": \"1\"}");
+        gia.post("actions/refuse", "{\"id\": " + request + "}");
+        gus.post("session/end", "{\"id\": " + gia.get("people").get("current") + "}");
+
+        assertThat(gus.get("audit").toString())
+                .containsSubsequence(
+                        "ended gia's session",
+                        "rejected approval " + request + " of gia",
+                        "right password, but a wrong or used code",
+                        "tried halt",
+                        "tried to give approval " + request + " of gia",
+                        "this needs the role treasury",
+                        "Adjust account 1002 by");
+    }
+
+    @Test
+    void shouldRefuseACostAboveTheFeeInTheReview() throws Exception {
+        final String payment = """
+                {"action": "end-withdrawal", "values": {"ID": "%d", "--completed": "wire-8", "--network-fee": "1.01"}}
+                """.formatted(withdraw(20, "accepted"));
+
+        assertThat(Operator.enrol("hal", Role.TREASURY)
+                        .post("actions/show", payment)
+                        .body()
+                        .toString())
+                .contains("between 0 and the withdrawal's fee of 1 USD");
+    }
+
+    private static String inviteOnHost(final String... arguments) throws IOException {
+        return exchange.inviteOnHost(dataDir, arguments).replaceFirst(".*#invitation=", "");
+    }
+
+    private static RestResponse open(final String token) {
+        return rest.call(Operator.request("POST", "invitation", "{\"token\": \"" + token + "\"}"));
+    }
+
     /** Requests a withdrawal, records its check, and returns its id. */
     private static long withdraw(final long dollars, final String check) throws SQLException {
         exchange.trade(List.of(requestWithdrawal(1001, USD, dollars * ONE, "DE03")));
@@ -345,7 +482,10 @@ class ConsoleApiTest {
     /** A logged-in operator's session cookie. */
     private record Operator(String cookie) {
         static Operator enrol(final String name, final Role... roles) throws IOException, InterruptedException {
-            final String token = exchange.invite(name, roles);
+            return accept(exchange.invite(name, roles));
+        }
+
+        static Operator accept(final String token) throws IOException, InterruptedException {
             final String body = "{\"token\": \"%s\", \"password\": \"correct horse battery\", \"code\": \"%s\"}"
                     .formatted(token, OneTimeCodes.codeAt(exchange.secretOf(token), Instant.now()));
             final HttpResponse<String> response = rest.callRaw(request("POST", "invitation/accept", body));
@@ -368,6 +508,14 @@ class ConsoleApiTest {
         RestResponse perform(final String action, final String values) {
             final String wish = "{'action': '" + action + "', 'values': {" + values + "}, 'reason': 'asked'}";
             return post("actions/perform", wish.replace('\'', '"'));
+        }
+
+        RestResponse approve(final String id) {
+            return post("actions/approve", "{\"id\": " + id + "}");
+        }
+
+        String roles() {
+            return get("session").get("roles").toString().replace("\"", "");
         }
 
         RestResponse send(final String method, final String path, final String body) {

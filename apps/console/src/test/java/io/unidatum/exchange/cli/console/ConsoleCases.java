@@ -75,7 +75,7 @@ abstract class ConsoleCases {
 
     static void review(final String reason) {
         browser.type("#reason", reason + Keys.ENTER);
-        browser.awaitText("#command", "exchange ");
+        browser.awaitText("dialog", "Nothing has been done yet");
     }
 
     static void carryOut(final String result) {
@@ -85,7 +85,7 @@ abstract class ConsoleCases {
     }
 
     static void approve(final String shown) {
-        browser.click("[id^=approve-request]");
+        browser.click("[id^=approve-approval]");
         browser.awaitText("dialog", shown);
         browser.click("dialog .submit");
     }

@@ -52,6 +52,10 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
         browser.type("#text", "Zoë O'Müller" + Keys.ENTER);
         browser.awaitText("[aria-label=Customer]", "Zoë O'Müller");
         assertThat(browser.findings()).isEmpty();
+        assertThat(browser.run("return document.querySelector('td .copy code').getClientRects().length"))
+                .as("lines of the IBAN")
+                .isEqualTo(1L);
+        browser.saveScreenshot("customer");
         browser.click("#tab-fills");
         awaitRow("DEC/USD Sell 100 1 0.10 USD maker " + order);
         browser.click("#tab-access");
@@ -168,7 +172,9 @@ abstract class ConsoleCustomerCases extends ConsoleCases {
         exchange.trade(List.of(limitOrder(1003, 1, Side.SELL, 200 * ONE, ONE)));
         visit("accounts");
         choose("account-1003", "block");
-        confirm("runaway quoting", "blocked and 1 order is cancelled");
+        review("runaway quoting");
+        assertThat(browser.text("dialog .effect")).startsWith("Block account 1003 and its sub-accounts");
+        carryOut("blocked and 1 order is cancelled");
         awaitRow("1003 – Blocked 0 0");
         choose("account-1003", "unblock");
         confirm("cleared by phone", "Account 1003 is changed");

@@ -17,8 +17,11 @@ import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.web.Brand;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -26,8 +29,10 @@ import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.flywaydb.core.Flyway;
+import picocli.CommandLine;
 
 /** Runs a node, a ledger and the operators' page, with a fake Prometheus whose alerts the test sets. */
 final class ConsoleExchange implements AutoCloseable {
@@ -121,6 +126,25 @@ final class ConsoleExchange implements AutoCloseable {
     String invite(final String name, final Role... roles) {
         return new Invitation(name, EnumSet.of(Role.VIEWER, roles), System.currentTimeMillis())
                 .sign(cluster.operatorKey());
+    }
+
+    /** Runs {@code exchange desk --invite}, and returns the link. The page's folder must be {@code dataDir/desk}. */
+    String inviteOnHost(final Path dataDir, final String... arguments) throws IOException {
+        final Path keyFile = dataDir.resolve("operator.key");
+        if (!Files.exists(keyFile)) {
+            cluster.operatorKey().save(keyFile);
+        }
+        final SettingSource settings =
+                SettingSource.load(Map.of("DATA_DIR", dataDir.toString(), "OPERATOR_KEY_FILE", keyFile.toString()));
+        final DeskCommand command = new DeskCommand(settings);
+        final StringWriter out = new StringWriter();
+        new CommandLine(command)
+                .setDefaultValueProvider(settings)
+                .setOut(new PrintWriter(out))
+                .parseArgs(Stream.concat(Stream.of("--invite"), Stream.of(arguments))
+                        .toArray(String[]::new));
+        command.call();
+        return out.toString().strip();
     }
 
     byte[] secretOf(final String invitation) {

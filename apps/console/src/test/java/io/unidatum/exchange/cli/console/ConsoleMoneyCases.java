@@ -38,7 +38,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                 .contains("Adjust account", "by -500 USD")
                 .doesNotContain("is adjusted");
         final Object own = browser.run("""
-                const id = document.querySelector('[id^=reject-request]').id.split('-').pop();
+                const id = document.querySelector('[id^=reject-approval]').id.split('-').pop();
                 return fetch('api/actions/approve', {method: 'POST', headers: {'X-Desk': 1},
                   body: JSON.stringify({id})}).then((answer) => answer.text())""");
         assertThat(own).asString().contains("another person must approve");
@@ -56,7 +56,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         try (AuditLog log = new AuditLog(folder.resolve("audit.jsonl"), Instant::now)) {
             assertThat(log.newest())
                     .anyMatch(entry -> entry.reason().equals("booked twice")
-                            && entry.second().equals("ben")
+                            && "ben".equals(entry.second())
                             && entry.amount() == 500 * ONE
                             && entry.done());
         }

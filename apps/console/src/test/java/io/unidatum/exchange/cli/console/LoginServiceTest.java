@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.Passwords;
+import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +28,18 @@ class LoginServiceTest {
     private final Ed25519Key key = Ed25519Key.generate();
     private Instant now = Instant.parse("2026-12-20T12:00:00Z");
 
+    private AuditLog audit;
+
+    @BeforeEach
+    void openLog() {
+        audit = new AuditLog(folder.resolve("audit.jsonl"), () -> now);
+    }
+
+    @AfterEach
+    void closeLog() {
+        audit.close();
+    }
+
     @Test
     void shouldLogInWithAPasswordAndAnUnusedCode() throws Exception {
         final String token = invite("ana");
@@ -30,10 +47,13 @@ class LoginServiceTest {
         now = now.plusSeconds(30);
 
         // Simulate a restart: the new service has only the file.
-        final LoginService logins = logins(false);
+        final Desk logins = logins(false);
         final String code = code(token);
         assertThat(logins.logIn("ana", PASSWORD, code).name()).isEqualTo("ana");
         assertThatThrownBy(() -> logins.logIn("ana", PASSWORD, code)).hasMessageContaining("each code works only once");
+        assertThatThrownBy(() -> logins(false).logIn("ana", PASSWORD, code))
+                .as("after a restart")
+                .hasMessageContaining("each code works only once");
         assertThat(Files.readString(folder.resolve("people.json"))).doesNotContain(PASSWORD);
         assertThat(Files.getPosixFilePermissions(folder.resolve("people.json"))).hasSize(2);
     }
@@ -48,7 +68,7 @@ class LoginServiceTest {
     @Test
     void shouldAcceptAnInvitationOnlyOnceUnexpiredAndUnaltered() {
         final String token = invite("ana");
-        final LoginService logins = logins(false);
+        final Desk logins = logins(false);
         assertThatThrownBy(() -> logins.accept(token, null, null)).hasMessageContaining("password");
         assertThatThrownBy(() -> logins.accept(token, PASSWORD, "000000")).hasMessageContaining("code is wrong");
         assertThatThrownBy(() -> logins.previewInvitation(token.replaceFirst("^..", "AA")))
@@ -67,7 +87,7 @@ class LoginServiceTest {
 
     @Test
     void shouldAcceptTheFirstCodeOfANewInvitationInTheTimeStepOfTheLastLogIn() {
-        final LoginService logins = logins(false);
+        final Desk logins = logins(false);
         final String first = invite("ana");
         logins.accept(first, PASSWORD, code(first));
         now = now.plusSeconds(1);
@@ -84,13 +104,16 @@ class LoginServiceTest {
     @Test
     void shouldBlockLogInTemporarilyAfterRepeatedFailures() {
         final String token = invite("ana");
-        final LoginService logins = logins(false);
+        final Desk logins = logins(false);
         logins.accept(token, PASSWORD, code(token));
         for (int i = 0; i < 5; i++) {
             assertThatThrownBy(() -> logins.logIn("ana", "wrong", "000000")).hasMessageContaining("code is wrong");
         }
         now = now.plusSeconds(60);
         assertThatThrownBy(() -> logins.logIn("ana", PASSWORD, code(token))).hasMessageContaining("too many attempts");
+        assertThatThrownBy(() -> logins(false).logIn("ana", PASSWORD, code(token)))
+                .as("after a restart")
+                .hasMessageContaining("too many attempts");
         now = now.plusSeconds(900);
         assertThat(logins.logIn("ana", PASSWORD, code(token))).isNotNull();
     }
@@ -102,6 +125,80 @@ class LoginServiceTest {
         assertThatThrownBy(() -> logins(true).logIn("developer", "", "")).hasMessageContaining("code is wrong");
     }
 
+    @Test
+    void shouldGiveAllRolesOnlyToTheFirstOperator() {
+        final String first = new Invitation("ana", null, now.toEpochMilli()).sign(key);
+        final String second = new Invitation("ben", null, now.toEpochMilli()).sign(key);
+
+        assertThat(logins(false).accept(first, PASSWORD, code(first)).roles()).containsExactly(Role.values());
+        assertThatThrownBy(() -> logins(false).accept(second, PASSWORD, code(second)))
+                .hasMessageContaining("must name the roles");
+    }
+
+    @Test
+    void shouldTellASoleOwnerHowToInvite() {
+        final String token = new Invitation("ana", null, now.toEpochMilli()).sign(key);
+        final Desk desk = logins(false);
+        desk.accept(token, PASSWORD, code(token));
+
+        assertThatThrownBy(() -> desk.actions.plan("invite", Map.of("NAME", "ben", "ROLES", "owner,markets"), "ana"))
+                .hasMessageContaining("no other owner")
+                .hasMessageEndingWith("exchange desk --invite ben --roles markets,owner");
+    }
+
+    @Test
+    void shouldOpenTheUsersOfAnEarlierRelease() throws Exception {
+        final byte[] secret = new byte[OneTimeCodes.SECRET_BYTES];
+        Files.writeString(folder.resolve("people.json"), """
+                [{"name": "ana", "roles": ["markets", "viewer"], "password": "%s", "secret": "%s", "invited": 5},
+                 {"name": "ben", "roles": [], "password": null, "secret": null, "invited": 6}]""".formatted(
+                        new Passwords(64).hash(PASSWORD), HexFormat.of().formatHex(secret)));
+
+        assertThat(logins(false)
+                        .logIn("ana", PASSWORD, OneTimeCodes.codeAt(secret, now))
+                        .roles())
+                .isEqualTo(ROLES);
+    }
+
+    @Test
+    void shouldOnlyCountStrangersFailuresBeyondAFewAndStillRecordAWrongCode() {
+        final String token = invite("ana");
+        final Desk logins = logins(false);
+        logins.accept(token, PASSWORD, code(token));
+        for (int i = 0; i < FailedLogIns.MAX_ENTRIES + 100; i++) {
+            assertThatThrownBy(() -> logins.logIn("my password", "", "")).isInstanceOf(RequestRefusal.class);
+        }
+        assertThatThrownBy(() -> logins.logIn("ana", PASSWORD, "1")).hasMessageContaining("code is wrong");
+        now = now.plus(FailedLogIns.PERIOD);
+        logins.failures.endPeriodIfDue();
+
+        assertThat(audit.newest())
+                .extracting(entry -> entry.person() + ": " + entry.result())
+                .hasSize(FailedLogIns.MAX_ENTRIES + 2)
+                .startsWith(
+                        "the page: 100 as unknown name",
+                        "ana: right password, but a wrong or used code",
+                        "unknown name: the name is locked")
+                .endsWith("unknown name: wrong name or password");
+        assertThat(audit.newest().toString()).doesNotContain("my password");
+    }
+
+    @Test
+    void shouldRecordSessionsThatExpireOrEndWithTheProcess() {
+        final LoginSessions sessions = logins(false).sessions;
+        final String idle = sessions.begin("ana", "home");
+        now = now.plus(LoginSessions.IDLE_TIMEOUT).plusSeconds(1);
+        assertThat(sessions.use(idle)).isNull();
+        sessions.begin("ben", "work");
+        sessions.close();
+
+        assertThat(audit.newest())
+                .extracting(AuditLog.Entry::did)
+                .containsExactly(
+                        "ended ben's session from work: the process stops",
+                        "ended ana's session from home: it has expired");
+    }
+
     private String invite(final String name) {
         return new Invitation(name, ROLES, now.toEpochMilli()).sign(key);
     }
@@ -110,13 +207,48 @@ class LoginServiceTest {
         return OneTimeCodes.codeAt(Invitation.secretOf(token, key), now);
     }
 
-    private LoginService logins(final boolean isDevelopment) {
-        return new LoginService(
-                "Harbour: A&B",
-                new PeopleFile(folder.resolve("people.json")),
-                new Passwords(64),
-                key,
-                isDevelopment,
-                () -> now);
+    private Desk logins(final boolean isDevelopment) {
+        return new Desk(isDevelopment);
+    }
+
+    /** The services of a process that has just started, and so has only the files. */
+    private final class Desk {
+        private final LoginSessions sessions = new LoginSessions(audit, () -> now);
+        private final FailedLogIns failures = new FailedLogIns(audit, () -> now);
+        private final LoginService service;
+        private final OperatorActions actions;
+
+        Desk(final boolean isDevelopment) {
+            final PeopleFile people = new PeopleFile(folder.resolve("people.json"));
+            final OperatorAccess access = new OperatorAccess(
+                    people,
+                    sessions,
+                    new PendingApprovals(folder.resolve("waiting.json"), audit, () -> now),
+                    new OrphanedSupportRequests(folder.resolve("former-support.json"), null, audit),
+                    new InvitationNotices(folder),
+                    audit,
+                    () -> now);
+            actions = new OperatorActions(people, access, audit, key, () -> now);
+            service = new LoginService(
+                    new LoginService.Settings("Harbour: A&B", new Passwords(64), key, isDevelopment),
+                    people,
+                    access,
+                    new LoginGuard(folder.resolve("log-ins.json"), () -> now),
+                    failures,
+                    audit,
+                    () -> now);
+        }
+
+        ConsoleUser logIn(final String name, final String password, final String code) {
+            return service.logIn(name, password, code, "127.0.0.1");
+        }
+
+        ConsoleUser accept(final String token, final String password, final String code) {
+            return service.accept(token, password, code, "127.0.0.1");
+        }
+
+        Map<String, Object> previewInvitation(final String token) {
+            return service.previewInvitation(token, "127.0.0.1");
+        }
     }
 }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +22,18 @@ class PendingApprovalsTest {
     private Path folder;
 
     private Instant now = Instant.parse("2026-12-20T12:00:00Z");
+
+    private AuditLog audit;
+
+    @BeforeEach
+    void openLog() {
+        audit = new AuditLog(folder.resolve("audit.jsonl"), () -> now);
+    }
+
+    @AfterEach
+    void closeLog() {
+        audit.close();
+    }
 
     @Test
     void shouldSurviveARestartAndNeverReuseAnId() {
@@ -45,9 +59,15 @@ class PendingApprovalsTest {
         now = now.plusMillis(1);
         assertThat(requests.all()).isEmpty();
         assertThatThrownBy(() -> requests.find(id)).hasMessageContaining("is no longer waiting");
+
+        requests.endExpired();
+        requests.endExpired();
+        assertThat(audit.newest())
+                .extracting(entry -> entry.did() + ", " + entry.result())
+                .containsExactly("ended approval 1 of ana: exchange admin adjust, it has expired");
     }
 
     private PendingApprovals open() {
-        return new PendingApprovals(folder.resolve("waiting.json"), () -> now);
+        return new PendingApprovals(folder.resolve("waiting.json"), audit, () -> now);
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.apache.commons.csv.CSVFormat;
 
 /** Builds CSV for spreadsheets, escaping text that would be interpreted as a formula. Not thread safe. */
-final class CsvText {
+public final class CsvText {
     private static final String FORMULA_PREFIXES = "=+-@\t\r\n";
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
 
@@ -20,26 +20,29 @@ final class CsvText {
     private final List<Object> cells = new ArrayList<>();
     private final ZoneId zone;
 
-    CsvText(final ZoneId zone) {
+    /** Creates an empty text, whose local times are in the given zone. */
+    public CsvText(final ZoneId zone) {
         this.zone = zone;
     }
 
     /** Appends an untrusted text cell. Null gives an empty cell. */
-    CsvText text(final String value) {
+    public CsvText text(final String value) {
         final boolean isFormula = value != null && !value.isEmpty() && FORMULA_PREFIXES.indexOf(value.charAt(0)) >= 0;
         return print(isFormula ? "'" + value : value);
     }
 
-    CsvText amount(final long units) {
+    /** Appends an amount in units of 10<sup>-8</sup> as a decimal number. */
+    public CsvText amount(final long units) {
         return print(Amounts.text(units));
     }
 
-    CsvText id(final long id) {
+    /** Appends an unsigned id. */
+    public CsvText id(final long id) {
         return print(Long.toUnsignedString(id));
     }
 
     /** Appends two cells with the local time and UTC. Both are empty for 0. */
-    CsvText time(final long epochNs) {
+    public CsvText time(final long epochNs) {
         if (epochNs == 0) {
             return print(null).print(null);
         }
@@ -47,14 +50,16 @@ final class CsvText {
         return print(LOCAL_TIME.format(instant.atZone(zone))).print(Times.text(epochNs));
     }
 
-    CsvText header(final String... names) {
+    /** Appends a whole line of column names. */
+    public CsvText header(final String... names) {
         for (final String name : names) {
             print(name);
         }
         return end();
     }
 
-    CsvText end() {
+    /** Ends the line. */
+    public CsvText end() {
         try {
             CSVFormat.RFC4180.printRecord(text, cells.toArray());
             cells.clear();
@@ -65,7 +70,7 @@ final class CsvText {
     }
 
     /** Returns and clears the completed lines. */
-    String take() {
+    public String take() {
         final String lines = text.toString();
         text.setLength(0);
         return lines;

@@ -85,6 +85,7 @@ final class ClusterActions {
     static final class StateHash extends AdminAction {
         @Override
         void run(final OperatorClient client) {
+            propose(client, "Record a hash of the state, and compare it on all nodes");
             final CommandResult result = apply(client, CommandEncoder::recordStateHash);
             final Map<Integer, Long> hashes = recordedHashes(result);
             if (!hashes.isEmpty()) {

@@ -220,6 +220,11 @@ final class EndWithdrawalAction extends AdminAction implements UsesRunningSettin
         if (standing.ending() == Ending.BY_ADAPTER || standing.ending() == Ending.SIGNED) {
             throw new UserError("the ledger adapter pays withdrawal " + id + ", and completes it by itself");
         }
+        if (cost() < 0 || cost() > open.terms().fee()) {
+            throw new UserError("the cost of the payment must be between 0 and the withdrawal's fee of "
+                    + Decimal8.format(open.terms().fee()) + " " + open.asset()
+                    + ". Enter the fee, and book a higher cost as an expense of your own");
+        }
         final PaymentId payment = payment();
         final List<String> reports = statements.reports(id);
         // A payment that awaits approval has passed this check, before any later withdrawal shared its reference.

@@ -242,6 +242,7 @@ final class RiskActions {
 
         @Override
         void run(final OperatorClient client) {
+            propose(client, "Block account " + account + " and its sub-accounts, and cancel all their open orders");
             final CommandResult result = apply(client, AdminRequests.killSwitch(account, reason(reason)));
             out().println("Account " + account + " is blocked and " + cancelledBy(result) + Echo.sequence(result));
             warnIfClosed();
