@@ -44,7 +44,9 @@ class PaymentPauseTest {
             assertThat(RecoveryPause.RESTORE.since(connection)).isPresent();
 
             RecoveryPause.beginTakeOver(connection, 100);
-            Sql.change(connection, RecoveryPause.AT_GAP, 100L, RecoveryPause.RESTORE.detail());
+            assertThat(Sql.change(connection, RecoveryPause.AT_GAP, 100L, RecoveryPause.RESTORE.detail()))
+                    .as("the writer stops if a change finds no row")
+                    .isOne();
             assertThat(WithdrawalPauses.assets(connection)).containsExactlyInAnyOrder("BTC", "EUR");
             assertThat(WithdrawalPauses.reasons(connection)).containsExactly(RecoveryPause.TAKE_OVER.detail());
             assertThat(RecoveryPause.RESTORE.since(connection)).isEmpty();

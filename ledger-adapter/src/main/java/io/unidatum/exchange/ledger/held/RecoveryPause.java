@@ -17,13 +17,15 @@ public enum RecoveryPause {
 
     private static final String REASON = "all withdrawals are paused";
     private static final String INSERT = "INSERT INTO held_items (kind, item, reason, detail)"
-            + " VALUES ('pause', 'after event ' || ?, '" + REASON + "', ?) ON CONFLICT (kind, item) DO ";
+            + " VALUES ('pause', 'after event ' || ?, '" + REASON + "', ?) ON CONFLICT (kind, item)"
+            + " DO UPDATE SET detail = ";
 
     /**
      * Begins the pause at a gap in the journal, unless a takeover has begun it. Its parameters are the last sequence
-     * before the gap, and the {@link #detail()} of {@link #RESTORE}.
+     * before the gap, and the {@link #detail()} of {@link #RESTORE}. It always affects one row, as the ledger's writer
+     * requires.
      */
-    public static final String AT_GAP = INSERT + "NOTHING";
+    public static final String AT_GAP = INSERT + "held_items.detail";
 
     private static final String LATEST = """
             SELECT held_at FROM held_items
@@ -48,7 +50,7 @@ public enum RecoveryPause {
      * @param sequence the last sequence of the first site.
      */
     public static void beginTakeOver(final Connection connection, final long sequence) throws SQLException {
-        Sql.change(connection, INSERT + "UPDATE SET detail = excluded.detail", sequence, TAKE_OVER.detail());
+        Sql.change(connection, INSERT + "excluded.detail", sequence, TAKE_OVER.detail());
     }
 
     /** Begins a pause for lost changes, unless all assets are already paused. */

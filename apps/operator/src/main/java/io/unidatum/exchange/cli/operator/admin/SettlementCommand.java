@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -7,7 +8,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code exchange settlement}: the parent command of the settlement actions. */
 @Command(name = "settlement", description = "Resumes settlement on the DeCoin chain.", subcommands = AdoptCommand.class)
-public final class SettlementCommand implements Runnable {
+public final class SettlementCommand implements Runnable, UsesRunningSettings {
     @Spec
     private CommandSpec spec;
 
