@@ -267,7 +267,6 @@ services:
       DECOIN_GATE_SECRET:
       WEBHOOKS_GATEWAY_URL:
       WEBHOOKS_SECRET:
-      BACKUP_POSTGRES:
     volumes:
       - operator-secrets:/secrets/operator
       - gateway-secrets:/secrets/gateway
@@ -582,6 +581,8 @@ services:
       <<: [*settings, *stores]
       HEALTH_PORT: 9071
       OWN_HOST: ${INNER_NETWORK:-172.30.80}.47
+      # Only production asks for a copy of the key.
+      ENABLE_TEST_ACCOUNTS: ${ENABLE_TEST_ACCOUNTS:-true}
       BACKUP_FOLDER: /backups
       BACKUP_POSTGRES:
       BACKUP_INTERVAL_S:

@@ -1,5 +1,5 @@
 # Archives PostgreSQL's WAL with pgBackRest. deploy/exchange adds this file where BACKUP_FOLDER is set, unless
-# BACKUP_POSTGRES names another method, or is not set in an older deployment that has no backup.key.
+# BACKUP_POSTGRES names another method.
 
 services:
   postgres:

@@ -58,20 +58,19 @@ kept_nodes() { compose run --rm --no-deps -T --entrypoint sh restore -c 'ls -d /
 
 rename_backup_secret() { compose run --rm --no-deps -T --entrypoint mv secrets "/secrets/backups/$1" "/secrets/backups/$2"; }
 
-# An older deployment has no backup.key, and keeps backups that its own scripts can read.
 step_dumps() {
-    local -x BACKUP_FOLDER=$folder/dumps
+    local -x BACKUP_FOLDER=$folder/dumps BACKUP_POSTGRES=dump
     install --directory --mode=777 "$BACKUP_FOLDER"
-    rename_backup_secret backup.key kept.key
-    check dumps 'backups are still unencrypted' make up
-    check dumps 'Z\.postgres$' eventually ls "$BACKUP_FOLDER"
+    check dumps 'leader' make up
+    check dumps 'Z\.postgres\.gz\.enc$' eventually ls "$BACKUP_FOLDER"
     check dumps 'Z$' eventually ls "$BACKUP_FOLDER"
-    check dumps 'complete and unchanged' compose run --rm -T --volume "$BACKUP_FOLDER:/backups:ro" operator \
-        restore latest --check --backup-folder /backups
+    check dumps 'complete and unchanged' compose run --rm -T restore latest --check
     check dumps 'Restored nodes and PostgreSQL' restore latest --yes
     check dumps 'trades: [1-9]' sql
     trade dumps
     compose rm --stop --force backups
+    rename_backup_secret backup.key kept.key
+    check dumps 'has encrypted backups' refuses make up
     rename_backup_secret kept.key backup.key
 }
 
@@ -81,7 +80,6 @@ step_backup() {
     check backup '^backup-repository postgres postgres-standby$' renews
     check backup 'development/backup-' eventually complete_backup "$folder/development"
     check backup 'backup.key' manual containers.md backup.password 's/tar -x/tar -xv/'
-    check dump "Backup $folder/backups/backup-" manual containers.md pg_dump
     # Only the archived WAL has this table.
     query 'CREATE TABLE commits AS SELECT 1 AS id'
     check rehearsal 'CLEAN' manual containers.md 'backups --once'

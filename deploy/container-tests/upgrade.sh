@@ -115,11 +115,12 @@ step_stopped_upgrade() {
     check restart 'is too old' refuses make restart
     check up 'is too old' refuses make up
     check down 'emov' make down
-    check up 'backups are still unencrypted' make up
+    check up 'Set BACKUP_POSTGRES' refuses make up
+    local -x BACKUP_POSTGRES=dump
+    check up 'Made backup.key' make up
     check_upgraded_exchange
 
-    local -x BACKUP_POSTGRES=pgbackrest
-    check 'opt in' 'Made backup.key' make secrets
+    BACKUP_POSTGRES=pgbackrest
     check 'opt in' 'renewing backup-repository' make up
     check 'opt in' 'upgraded/backup-' eventually complete_backup "$BACKUP_FOLDER"
     check 'opt in' 'CLEAN' compose run --rm -T rehearsal

@@ -38,12 +38,11 @@ make_desk_secrets() {
 }
 
 make_secrets() {
-    local webhooks='' method='' file
+    local webhooks='' file
     require_same ledger custody.seed "$secrets"/ledger/custody*.seed
     require_same vault vault.seed "$secrets"/vault/vault*.seed
     require_same backups backup.key "$secrets"/backups/backup*.key
     if has_bucket; then
-        method=external
         for file in "$secrets"/bucket/{access-key-id,secret-access-key}; do
             [ -s "$file" ] || fail "postgres.backup.bucket needs its credentials, but $file is missing"
         done
@@ -51,7 +50,7 @@ make_secrets() {
 
     # Any address has the secret created.
     if is_enabled webhooks; then webhooks=https://localhost; fi
-    BACKUP_POSTGRES=$method WEBHOOKS_GATEWAY_URL=$webhooks run_exchange secrets "$secrets"
+    WEBHOOKS_GATEWAY_URL=$webhooks run_exchange secrets "$secrets"
     if is_enabled vault; then make_vault_secrets; fi
     if is_enabled desk; then make_desk_secrets; fi
     # Without this, the set-up job would insist on the role of a key that has been retired.

@@ -180,9 +180,6 @@
           {% if vault_host %}
           Also keep /var/lib/exchange/secrets/vault.seed of {{ vault_host }} offline: only the vaults have it.
           {% endif %}
-          {% if not encrypts_backups %}
-          WARNING: backups are still unencrypted, with full dumps: see 'exchange manual backup#upgrading'.
-          {% endif %}
           {% if lost_hosts %}
           WARNING: left out as lost: {{ lost_hosts | join(', ') }}.
           {% endif %}

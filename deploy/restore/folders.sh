@@ -18,7 +18,7 @@ stage_empty_folder() {
 # Unpacks the archive on standard input into the folder that will replace the live one.
 stage_folder() {
     stage_empty_folder "$1"
-    tar -C "$1.restored" -x
+    tar -C "$1.restored" -x --no-overwrite-dir
     sync --file-system "$1.restored"
 }
 

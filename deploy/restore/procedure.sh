@@ -88,7 +88,7 @@ once() {
 # Sets 'backup' and 'backup_sequence'. From here on, a newer backup does not change what 'latest' means.
 check_backup() {
     local report
-    report=$(exchange_restore "$requested" --check) || fail "this backup cannot be restored. Nothing was changed"
+    report=$(exchange_restore "$requested" --check --earlier-postgres) || fail "this backup cannot be restored. Nothing was changed"
     echo "$report"
     backup=$(sed -n 's/^Backup //p' <<<"$report")
     backup_sequence=$(sed -n 's/^  journal up to sequence \([0-9]*\),.*/\1/p' <<<"$report")
@@ -195,15 +195,15 @@ record_losses() {
 
 replace_data() {
     local -i node
-    if $with_nodes; then
-        for ((node = 0; node < node_count; node++)); do on_node "$node" replace_folder "$restore_id"; done
-    fi
+    # A dump comes first, so that nothing is replaced if the server cannot load it.
     if has_dump; then
         start_database
         replace_database "$(setting POSTGRES_DB exchange)" load_dump
-    else
-        replace_database_files "$restore_id"
     fi
+    if $with_nodes; then
+        for ((node = 0; node < node_count; node++)); do on_node "$node" replace_folder "$restore_id"; done
+    fi
+    has_dump || replace_database_files "$restore_id"
 }
 
 load_previous_ledgers() {
@@ -274,6 +274,8 @@ restore_exchange() {
     first_scope=
     [ ! -e "$restores/unfinished" ] || read_unfinished
     check_deployment
+    # The records have personal data. An image that the check has built must be readable by its user.
+    umask 077
 
     if [ -n "$first_scope" ] && ! $starts_over && ! $only_checks; then
         continue_restore

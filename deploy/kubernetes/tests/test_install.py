@@ -1,6 +1,7 @@
 """The order in which 'install' works, with stand-ins for kubectl and for helm's upgrade."""
 
 import base64
+import hashlib
 import os
 import shutil
 import subprocess
@@ -23,6 +24,8 @@ case "$*" in
     "get jobs "*) cat "$CLUSTER/job" ;;
     "get statefulset/exchange-backups "*.metadata.name*) echo exchange-backups ;;
     "get statefulset/exchange-decoin-gate "*.metadata.name*) echo exchange-decoin-gate ;;
+    *"containers[0].image"*) cat "$CLUSTER/running" 2>/dev/null || true ;;
+    *bin/pg_dump*) [[ $* == */15/* ]] ;;
     *"preflight backups") cat "$CLUSTER/preflight"; exit 1 ;;
     *"start status") cat "$CLUSTER/status"; grep -q 'is healthy' "$CLUSTER/status" ;;
     *.replicas*) echo 2 ;;
@@ -53,6 +56,9 @@ class InstallTest(unittest.TestCase):
         (self.secrets / "bucket").mkdir(parents=True)
         for name in ("access-key-id", "secret-access-key"):
             (self.secrets / "bucket" / name).write_text("credential\n")
+        (self.secrets / "backups").mkdir()
+        (self.secrets / "backups/backup.key").write_text("a key\n")
+        (self.secrets / "backups/backup.key.confirmed").write_text(hashlib.sha256(b"a key").hexdigest())
         state = {"log": "", "breaks": "", "size": "100Gi", "fields": "failoverQuorum", "image": "", "health": ""}
         state |= {"job": "", "status": "The exchange is healthy."}
         for name, text in {"kubectl": KUBECTL, "helm": HELM, **state}.items():
@@ -158,8 +164,22 @@ class InstallTest(unittest.TestCase):
         self.prepare_setup_job_without_bucket()
         (self.folder / "preflight").write_text("FAILED  clock: wrong\nOK      pg_dump: can read the whole database\n")
         self.assertEqual(self.install()[0], "")
-        (self.folder / "preflight").write_text("FAILED  pg_dump: error: aborting because of server version mismatch\n")
+        (self.folder / "preflight").write_text("FAILED  pg_dump: pg_dump must have PostgreSQL's major version 16\n")
         self.assertIn("every backup will fail", self.install()[0])
+
+    def test_changes_nothing_if_the_running_image_cannot_dump_its_server(self) -> None:
+        self.prepare_setup_job_without_bucket()
+        (self.folder / "preflight").write_text("OK      PostgreSQL: version 16 at db\n")
+        (self.folder / "running").write_text("registry.example.com/exchange:0.6.0")
+        problem, done = self.install()
+        self.assertIn("has no pg_dump 16", problem)
+        self.assertEqual(done, [])
+
+    def test_changes_nothing_until_a_copy_of_a_new_backup_key_is_confirmed(self) -> None:
+        (self.secrets / "backups/backup.key").write_text("another key\n")
+        problem, done = self.install()
+        self.assertIn("no copy of the backup key is confirmed", problem)
+        self.assertEqual(done, [])
 
     def test_fails_for_a_lost_process_but_not_for_a_degraded_one(self) -> None:
         self.prepare_setup_job_without_bucket()

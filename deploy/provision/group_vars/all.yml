@@ -104,9 +104,9 @@ vault_standbys: "{{ [vault_standby_host ~ ':' ~ status_ports.vault,
 # Backups. pgBackRest is configured by the first run that reaches all of PostgreSQL's hosts.
 backup_settings: "{{ settings | combine(process_settings.backups | default({})) }}"
 backup_folder: "{{ ['/var/lib/exchange', backup_settings.BACKUP_FOLDER | default('backups') | replace('DATA_DIR/', '')] | path_join }}"
-# An older site has no key, and keeps its dumps until BACKUP_POSTGRES is set. Losing the key must not have that effect.
-encrypts_backups: "{{ (secrets ~ '/backups/backup.key') is file or (secrets ~ '/pgbackrest') is directory }}"
-uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest' if encrypts_backups else 'dump') == 'pgbackrest' }}"
+# A folder without a key is an older site's, or only serves 'provision FOLDER postgres'. Neither has set pgBackRest up.
+has_had_backup_key: "{{ (secrets ~ '/backups/backup.key') is file or (secrets ~ '/pgbackrest') is directory }}"
+uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest' if has_had_backup_key else 'dump') == 'pgbackrest' }}"
 has_pgbackrest: "{{ uses_pgbackrest and (secrets ~ '/pgbackrest') is directory }}"
 archive_settings: "{{ postgres_configuration }}/conf.d/pgbackrest.conf"
 

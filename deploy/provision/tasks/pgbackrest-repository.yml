@@ -20,7 +20,7 @@
     cmd: |
       set -e
       install --directory --mode=755 /etc/pgbackrest {{ drop_ins }}
-      [ -d {{ backup_folder | quote }} ] || install --directory --owner=exchange --group=exchange --mode=750 {{ backup_folder | quote }}
+      [ -d {{ backup_folder | quote }} ] || install --directory --owner=exchange --group=exchange --mode=700 {{ backup_folder | quote }}
       runuser -u exchange -- mkdir -p {{ backup_folder | quote }}/postgres
       exchange-install-files
       exchange-when-changed --restart exchange-pgbackrest /etc/pgbackrest /usr/bin/pgbackrest {{ unit }} -- systemctl daemon-reload

@@ -6,6 +6,8 @@
       Found: {{ package or 'none' }}
     quiet: true
 
+- import_tasks: backup-method.yml
+
 - name: Install backups' and monitoring's programs
   apt:
     name: "{{ ['openssl', 'postgresql-client', 'restic', 'prometheus', 'prometheus-alertmanager']
@@ -23,10 +25,12 @@
   command: "{{ playbook_dir }}/files/make-secrets {{ secrets }} {{ public_name }} {{ nodes | join(' ') }}"
   environment:
     WEBHOOKS_GATEWAY_URL: "{{ 'https://' ~ public_name if webhook_senders else '' }}"
-    BACKUP_POSTGRES: "{{ backup_settings.BACKUP_POSTGRES | default('', true) }}"
+    BACKUP_FOLDER: "{{ backup_folder }}"
     VAULT_HOST: "{{ vault_host }}"
   register: made
   changed_when: made.stdout != ''
+
+- import_tasks: backup-key.yml
 
 - name: Write the operator's commands
   template: {src: "{{ item }}.j2", dest: "{{ folder }}/{{ item }}", mode: "700"}

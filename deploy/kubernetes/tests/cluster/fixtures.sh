@@ -82,8 +82,17 @@ END
     helm template "$folder/merge" "${options[@]}" ${VALUES:+--values "$VALUES"} >"$folder/mine/values.yaml"
 }
 
+confirm_backup_key() {
+    local -x EXCHANGE_ENV_FILE=/dev/null BACKUP_KEY_FILE=$folder/mine/secrets/backups/backup.key
+    [ ! -e "$BACKUP_KEY_FILE.confirmed" ] || return 0
+    exchange secrets "$folder/mine/secrets"
+    cp "$BACKUP_KEY_FILE" "$folder/offline.key"
+    exchange backup-key --confirm "$folder/offline.key"
+}
+
 install_chart() {
     write_values "$IMAGE" "$here/tests/cluster/features.yaml" "$folder/upgrade.yaml"
+    confirm_backup_key
     "$here/install" "$folder/mine"
 }
 

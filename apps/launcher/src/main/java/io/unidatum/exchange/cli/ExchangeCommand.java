@@ -8,6 +8,7 @@ import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
 import io.unidatum.exchange.cli.operator.admin.ReconcileCommand;
 import io.unidatum.exchange.cli.operator.admin.SettlementCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupCommand;
+import io.unidatum.exchange.cli.operator.backup.BackupKeyCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupsCommand;
 import io.unidatum.exchange.cli.operator.backup.RestoreCommand;
 import io.unidatum.exchange.cli.operator.deploy.ClassArchiveCommand;
@@ -87,6 +88,7 @@ public final class ExchangeCommand implements Runnable {
             HistoryCommand.class,
             BackupCommand.class,
             BackupsCommand.class,
+            BackupKeyCommand.class,
             RestoreCommand.class,
             PromoteCommand.class,
             PromoteVaultCommand.class,

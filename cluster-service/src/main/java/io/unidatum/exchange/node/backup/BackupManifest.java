@@ -12,7 +12,8 @@ import java.util.TreeMap;
 /**
  * The contents of a backup's {@code manifest.json}. Positions are in bytes. Immutable.
  *
- * @param format the version of the folder layout: 1 for plain files, 2 for {@linkplain BackupCipher encrypted} ones.
+ * @param format the version of the folder layout: 2 for {@linkplain BackupCipher encrypted} files, or 1 for the
+ *     plaintext files that earlier releases could write.
  * @param createdAt the creation time in UTC, as ISO 8601.
  * @param member the id of the member that was copied.
  * @param logPosition the end of the copied log.
@@ -40,7 +41,7 @@ public record BackupManifest(
     /** The name of the manifest file. */
     public static final String FILE = "manifest.json";
 
-    static final int FORMAT = 1;
+    static final int PLAINTEXT_FORMAT = 1;
     static final int ENCRYPTED_FORMAT = 2;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -55,7 +56,7 @@ public record BackupManifest(
         try {
             final Map<String, Object> map = MAPPER.readValue(Files.readAllBytes(file), new TypeReference<>() {});
             final int format = (Integer) map.get("format");
-            if (format != FORMAT && format != ENCRYPTED_FORMAT) {
+            if (format != PLAINTEXT_FORMAT && format != ENCRYPTED_FORMAT) {
                 throw new BackupException(
                         file + " has format " + format + ", this version reads up to " + ENCRYPTED_FORMAT);
             }

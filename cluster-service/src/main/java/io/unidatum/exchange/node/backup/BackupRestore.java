@@ -25,13 +25,9 @@ public final class BackupRestore {
     /**
      * Opens a backup.
      *
+     * @param cipher null if there is no key, which only the plaintext backups of earlier releases do without.
      * @throws BackupException if the folder has no readable manifest.
      */
-    public BackupRestore(final Path backup) {
-        this(backup, null);
-    }
-
-    /** Opens a backup that may be encrypted. {@code cipher} is null if there is no key. */
     public BackupRestore(final Path backup, final BackupCipher cipher) {
         this.backup = backup;
         this.cipher = cipher;

@@ -31,6 +31,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +48,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Backs up a running cluster, from a follower if there is one. The backup holds the newest snapshot, the journal, and
  * the log up to the commit position observed after the journal was copied. It has the layout of a node's data folder
- * plus a manifest, and every journal frame is verified. Only the {@linkplain Increment new parts} are copied.
- * See {@link BackupRestore}.
+ * plus a manifest. Every journal frame is verified, and every file is encrypted. Only the
+ * {@linkplain Increment new parts} are copied. See {@link BackupRestore}.
  *
  * <p>Uses a media driver and an archive of its own while it runs. Blocks; not thread safe.
  */
@@ -72,7 +73,7 @@ public final class NodeBackup {
     private final String aeronDirectoryName;
     private final String localHost;
     private final BooleanSupplier isCancelled;
-    private BackupCipher cipher;
+    private final BackupCipher cipher;
 
     /** When the files that backups share were last read and found intact. */
     private Instant verifiedAt = Instant.MIN;
@@ -85,20 +86,16 @@ public final class NodeBackup {
     public NodeBackup(
             final List<MemberEndpoints> members,
             final Path directory,
+            final BackupCipher cipher,
             final String aeronDirectoryName,
             final String localHost,
             final BooleanSupplier isCancelled) {
         this.members = List.copyOf(members);
         this.directory = directory;
+        this.cipher = Objects.requireNonNull(cipher);
         this.aeronDirectoryName = aeronDirectoryName;
         this.localHost = localHost;
         this.isCancelled = isCancelled;
-    }
-
-    /** Sets the cipher for new backups; null leaves them unencrypted. */
-    public NodeBackup encryptWith(final BackupCipher newCipher) {
-        cipher = newCipher;
-        return this;
     }
 
     /** Returns the name of the folder for a backup that begins at the given time. */
@@ -253,7 +250,7 @@ public final class NodeBackup {
         }
         try {
             final BackupRestore previous = new BackupRestore(backups.get(backups.size() - 1), cipher);
-            if (previous.isEncrypted() != (cipher != null)) {
+            if (!previous.isEncrypted()) {
                 return null;
             }
             // Otherwise a file that decays on this disk would be passed on to every later backup.
@@ -272,12 +269,10 @@ public final class NodeBackup {
     private void createEmpty(final Path folder) throws IOException {
         IoUtil.delete(folder.toFile(), true);
         Files.createDirectories(folder.resolve("cluster"));
-        if (cipher != null) {
-            // New files are in plaintext until they have been checked.
-            Files.createDirectory(
-                    folder.resolve("archive"),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
+        // New files are in plaintext until they have been checked.
+        Files.createDirectory(
+                folder.resolve("archive"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     /** Fetches a member's data, or with an increment only the new parts. */
@@ -361,7 +356,7 @@ public final class NodeBackup {
     private BackupManifest manifest(final MemberCopy copy, final JoinDecision decision, final Instant now) {
         final SnapshotHeaderReader.Point end = copy.journal().point();
         return new BackupManifest(
-                cipher == null ? BackupManifest.FORMAT : BackupManifest.ENCRYPTED_FORMAT,
+                BackupManifest.ENCRYPTED_FORMAT,
                 now.toString(),
                 decision.source().memberId(),
                 decision.leader().term(),
@@ -375,19 +370,15 @@ public final class NodeBackup {
                 Map.of());
     }
 
-    /** Encrypts the fetched files if there is a key, forces them to disk, and returns their hashes by name. */
+    /** Encrypts the fetched files, forces them to disk, and returns their hashes by name. */
     private Map<String, String> seal(final Path folder) throws IOException {
         Files.deleteIfExists(folder.resolve("archive").resolve(ArchiveMarkFile.FILENAME));
         final Map<String, String> hashes = new TreeMap<>();
         for (final Path name : HashedFiles.list(folder)) {
             final Path file = folder.resolve(name);
             hashes.put(name.toString(), HashedFiles.hash(Files.newInputStream(file)));
-            if (cipher == null) {
-                DurableFiles.flush(file);
-            } else {
-                cipher.encrypt(file, folder.resolve(name + BackupCipher.SUFFIX));
-                Files.delete(file);
-            }
+            cipher.encrypt(file, folder.resolve(name + BackupCipher.SUFFIX));
+            Files.delete(file);
         }
         return hashes;
     }

@@ -11,6 +11,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestJournal;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
@@ -60,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Slow
 class BackupTest {
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
     private static final long ONE = 100_000_000L;
     private static ExchangeTestCluster cluster;
 
@@ -105,18 +107,19 @@ class BackupTest {
     @Order(2)
     void shouldDetectAFaultyBackup() throws IOException {
         final Path folder = backup().take();
-        final BackupRestore restore = new BackupRestore(folder);
+        final BackupRestore restore = new BackupRestore(folder, CIPHER);
         final String file = restore.manifest().files().keySet().stream()
                 .filter(name -> name.endsWith(".rec"))
                 .findFirst()
                 .orElseThrow();
-        try (FileChannel channel = FileChannel.open(folder.resolve(file), StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(new byte[] {1}), 200);
+        final Path stored = folder.resolve(file + BackupCipher.SUFFIX);
+        try (FileChannel channel = FileChannel.open(stored, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[16]), 200);
         }
         assertThatThrownBy(restore::verify).isInstanceOf(BackupException.class).hasMessageContaining(file);
-        Files.delete(folder.resolve(file));
+        Files.delete(stored);
         assertThatThrownBy(restore::verify).hasMessageContaining("is missing");
-        assertThatThrownBy(() -> new BackupRestore(directory)).hasMessageContaining("is not a complete backup");
+        assertThatThrownBy(() -> new BackupRestore(directory, CIPHER)).hasMessageContaining("is not a complete backup");
     }
 
     @Test
@@ -135,6 +138,7 @@ class BackupTest {
         final Path first = new NodeBackup(
                         cluster.members(),
                         directory,
+                        CIPHER,
                         cluster.clientAeronDirectoryName() + "-backup-first",
                         "127.0.0.1",
                         () -> {
@@ -146,7 +150,7 @@ class BackupTest {
                 .take();
 
         assertThat(second.get()).hasMessageContaining("another one is being made");
-        new BackupRestore(first).verify();
+        new BackupRestore(first, CIPHER).verify();
     }
 
     @Test
@@ -181,7 +185,7 @@ class BackupTest {
         cluster.awaitSameJournals();
         final long lost = cluster.node(0).facts().lastSequence();
         cluster.stopAll();
-        final BackupRestore restore = new BackupRestore(folder);
+        final BackupRestore restore = new BackupRestore(folder, CIPHER);
         restore.verify();
         for (int i = 0; i < cluster.size(); i++) {
             IoUtil.delete(cluster.dataDir(i).toFile(), false);
@@ -261,6 +265,7 @@ class BackupTest {
         return new NodeBackup(
                 members,
                 directory,
+                CIPHER,
                 cluster.clientAeronDirectoryName() + "-backup-"
                         + UUID.randomUUID().toString().substring(0, 8),
                 "127.0.0.1",

@@ -16,6 +16,7 @@ import io.unidatum.exchange.node.archive.ArchiveCheck;
 import io.unidatum.exchange.node.archive.ExecutedHistoryException;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.membership.MemberCopy;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Corrupts a byte on disk. The node must recover from its peers or name the unreadable file. */
 @Timeout(120)
 class DamagedFileTest {
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
     private static final long ONE = 100_000_000L;
     /** An offset within the payload of a recording's first frame. */
     private static final int FIRST_CONTENT = 40;
@@ -199,6 +201,7 @@ class DamagedFileTest {
         final Path backup = new NodeBackup(
                         cluster.members(),
                         directory,
+                        CIPHER,
                         cluster.clientAeronDirectoryName() + "-backup",
                         "127.0.0.1",
                         () -> false)
@@ -211,7 +214,7 @@ class DamagedFileTest {
         cluster.stopAll();
         for (final int restored : List.of((ahead + 1) % 3, (ahead + 2) % 3)) {
             IoUtil.delete(cluster.dataDir(restored).toFile(), false);
-            new BackupRestore(backup).restore(cluster.dataDir(restored));
+            new BackupRestore(backup, CIPHER).restore(cluster.dataDir(restored));
             cluster.start(restored);
         }
         cluster.skipStartupCanvass((ahead + 1) % 3, (ahead + 2) % 3);

@@ -61,7 +61,7 @@ class IncrementalBackupTest {
         final Path second = backup.take();
 
         assertThat(sharedFiles(first, second)).hasSize(3).contains(FIRST_JOURNAL_SEGMENT);
-        assertThatThrownBy(new BackupRestore(second)::verify).hasMessageContaining("is encrypted");
+        assertThatThrownBy(new BackupRestore(second, null)::verify).hasMessageContaining("is encrypted");
         NodeBackup.prune(directory, 1, any -> false);
         restore(second);
     }
@@ -168,12 +168,12 @@ class IncrementalBackupTest {
 
     private NodeBackup backup() {
         return new NodeBackup(
-                        cluster.members(),
-                        directory,
-                        cluster.clientAeronDirectoryName() + "-backup",
-                        "127.0.0.1",
-                        () -> false)
-                .encryptWith(CIPHER);
+                cluster.members(),
+                directory,
+                CIPHER,
+                cluster.clientAeronDirectoryName() + "-backup",
+                "127.0.0.1",
+                () -> false);
     }
 
     private static List<String> sharedFiles(final Path older, final Path newer) throws IOException {

@@ -14,6 +14,7 @@ import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.archive.CopyArchive;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.disk.HousekeepingFacts;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MemberJoiningTest {
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
     private static final long ONE = 100_000_000L;
     private static final int SEGMENT = 16 * 1024 * 1024;
     private static ExchangeTestCluster cluster;
@@ -100,6 +102,7 @@ class MemberJoiningTest {
         final Path folder = new NodeBackup(
                         cluster.members(),
                         directory,
+                        CIPHER,
                         cluster.clientAeronDirectoryName() + "-backup",
                         "127.0.0.1",
                         () -> {
@@ -112,7 +115,7 @@ class MemberJoiningTest {
         assertThat(isTrimmed).isTrue();
         final int follower = follower();
         wipe(follower);
-        new BackupRestore(folder).restore(cluster.dataDir(follower));
+        new BackupRestore(folder, CIPHER).restore(cluster.dataDir(follower));
         start(follower);
         tradeUntilBack(follower);
         cluster.awaitSameJournals();

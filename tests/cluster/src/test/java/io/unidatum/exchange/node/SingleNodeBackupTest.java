@@ -46,9 +46,8 @@ class SingleNodeBackupTest {
             cluster.awaitSameJournals();
             final List<TestJournal.Frame> kept = cluster.journal(0);
             final String driver = cluster.clientAeronDirectoryName() + "-backup";
-            final Path backup = new NodeBackup(cluster.members(), directory, driver, "127.0.0.1", () -> false)
-                    .encryptWith(CIPHER)
-                    .take();
+            final Path backup =
+                    new NodeBackup(cluster.members(), directory, CIPHER, driver, "127.0.0.1", () -> false).take();
             cluster.stopAll();
             IoUtil.delete(cluster.dataDir(0).toFile(), false);
 

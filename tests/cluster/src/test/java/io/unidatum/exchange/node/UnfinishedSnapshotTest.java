@@ -16,6 +16,7 @@ import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.node.archive.RecordingCopy;
 import io.unidatum.exchange.node.archive.RecordingExtent;
 import io.unidatum.exchange.node.archive.SnapshotList;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.node.disk.Trimmer;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Slow
 class UnfinishedSnapshotTest {
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
     private static final long ONE = 100_000_000L;
 
     @RegisterExtension
@@ -118,6 +120,7 @@ class UnfinishedSnapshotTest {
         final Path backup = new NodeBackup(
                         cluster.members(),
                         backups,
+                        CIPHER,
                         cluster.clientAeronDirectoryName() + "-backup",
                         "127.0.0.1",
                         () -> false)

@@ -128,9 +128,32 @@ class PairedBackupsTest {
         final Path pair = exchange.backups().get(0);
         final Path nodesAlone = Files.createSymbolicLink(folder.resolve(pair.getFileName()), pair);
 
-        assertThat(exchange.run(0, "restore", "latest", "--check", "--backup-folder", folder))
+        assertThat(exchange.run(1, "restore", "latest", "--check", "--backup-folder", folder))
                 .contains("Backup " + nodesAlone, "PostgreSQL is not part of this backup")
                 .doesNotContain("The backup is complete");
+        assertThat(exchange.run(1, "restore", nodesAlone, "--check", "--earlier-postgres"))
+                .contains("there is no backup of PostgreSQL beside");
+    }
+
+    @Test
+    void shouldCreateTheFirstKeyButNotReplaceALostOne() throws Exception {
+        final Map<String, String> settings = exchange.settingsWith("DATA_DIR", folder);
+        settings.remove("BACKUP_KEY_FILE");
+        settings.put("BACKUP_FOLDER", folder.resolve("backups").toString());
+        settings.put("BACKUP_POSTGRES", "dump");
+        final Path key = folder.resolve("secrets/backup.key");
+
+        BackedUpExchange.run(settings, 0, "backups", "--once");
+        assertThat(BackedUpExchange.run(settings, 0, "restore", "latest", "--check"))
+                .contains("is complete");
+
+        Files.delete(key);
+        assertThat(BackedUpExchange.run(settings, 1, "restore", "latest", "--check"))
+                .contains("is encrypted");
+        assertThat(BackedUpExchange.run(settings, 1, "backups", "--once")).contains("has encrypted backups");
+        assertThat(BackedUpExchange.run(settings, 1, "backup", "--to", folder.resolve("other")))
+                .contains("has encrypted backups");
+        assertThat(key).doesNotExist();
     }
 
     @Test

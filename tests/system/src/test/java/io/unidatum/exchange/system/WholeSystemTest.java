@@ -25,7 +25,9 @@ import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -257,6 +259,17 @@ class WholeSystemTest {
         assertThat(addresses).containsKeys("node-0", "market-data", "ledger", "redis", "postgres");
         assertThat(addresses.get("node-0")).isNotEmpty();
         assertThat(addresses).allSatisfy((name, own) -> assertThat(own).as(name).isSubsetOf(exchange.host()));
+    }
+
+    @Test
+    @Order(4)
+    void shouldKeepItsFilesFromOtherUsers() throws IOException {
+        for (final String name : List.of("", "node-0", "node-0/cluster/recording.log", "logs", "run/pids")) {
+            assertThat(PosixFilePermissions.toString(
+                            Files.getPosixFilePermissions(exchange.dataFolder().resolve(name))))
+                    .as(name)
+                    .endsWith("------");
+        }
     }
 
     @Test

@@ -8,10 +8,12 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The layout of the folder that holds all data of a local exchange.
@@ -87,6 +89,7 @@ public record LocalDataFolder(Path root) {
         if (!isOurs()) {
             requireEmpty();
         }
+        protect();
         try {
             Files.writeString(
                     root.resolve(MARKER),
@@ -96,6 +99,15 @@ public record LocalDataFolder(Path root) {
             Files.createDirectories(binaries());
         } catch (final IOException ex) {
             throw cannotWrite();
+        }
+    }
+
+    /** Earlier releases have left files here that all users can read. */
+    private void protect() {
+        try {
+            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+        } catch (final IOException | UnsupportedOperationException ex) {
+            LoggerFactory.getLogger(LocalDataFolder.class).warn("other users may be able to read DATA_DIR={}", root);
         }
     }
 

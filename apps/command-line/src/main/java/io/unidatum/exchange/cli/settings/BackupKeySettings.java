@@ -13,17 +13,21 @@ public final class BackupKeySettings extends SettingGroup {
 
     @Setting(
             name = NAME,
-            text = "File with the key that encrypts everything in BACKUP_FOLDER. Keep a copy offline. "
-                    + "Without this file, backups are not encrypted and pgBackRest is refused")
+            text = "File with the key that encrypts everything in BACKUP_FOLDER. Keep a copy elsewhere, and "
+                    + "confirm it with `exchange backup-key`")
     private Path file = DEFAULT;
 
     public Path file(final DataSettings data) {
         return data.resolve(file);
     }
 
-    /** Returns the cipher, or null if the default file does not exist. Any other file must exist. */
-    public BackupCipher cipher(final DataSettings data) {
-        return file.equals(DEFAULT) && !Files.exists(file(data)) ? null : new BackupCipher(required(data));
+    public boolean isDefault() {
+        return file.equals(DEFAULT);
+    }
+
+    /** Returns the cipher for reading a backup, or null if the default file is missing. Any other file must exist. */
+    public BackupCipher cipherIfPresent(final DataSettings data) {
+        return isDefault() && !Files.exists(file(data)) ? null : new BackupCipher(required(data));
     }
 
     /** Returns the key, or throws a {@link UserError} if there is none. */

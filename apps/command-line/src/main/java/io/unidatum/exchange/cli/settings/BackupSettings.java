@@ -29,9 +29,8 @@ public final class BackupSettings extends SettingGroup {
             name = "BACKUP_MIN_FREE_PERCENT",
             min = 0,
             max = 99,
-            text = "Share of BACKUP_FOLDER's disk that is kept free by deleting the oldest backups. "
-                    + "Not set: 10, but unencrypted backups stay while they are among the newest BACKUP_KEEP")
-    public Long minFreePercent;
+            text = "Share of BACKUP_FOLDER's disk that is kept free by deleting the oldest backups")
+    public long minFreePercent = 10;
 
     @Setting(
             name = "BACKUP_MAX_MB",

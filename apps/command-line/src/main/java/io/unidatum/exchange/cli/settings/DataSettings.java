@@ -40,7 +40,7 @@ public final class DataSettings extends SettingGroup {
         return resolve(dataDir(), path);
     }
 
-    static Path resolve(final Path dataDir, final Path path) {
+    public static Path resolve(final Path dataDir, final Path path) {
         if (!path.isAbsolute() && path.getName(0).toString().equals("DATA_DIR")) {
             return path.getNameCount() == 1
                     ? dataDir

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator;
 import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
+import io.unidatum.exchange.cli.operator.backup.BackupKeyCommand;
 import io.unidatum.exchange.cli.operator.history.HistoryCommand;
 import io.unidatum.exchange.cli.operator.journal.JournalCommand;
 import io.unidatum.exchange.cli.operator.status.HealthCommand;
@@ -23,6 +24,7 @@ public final class OperatorCommandLine {
     private static final String ADMIN = "admin";
     private static final List<Class<?>> COMMANDS = List.of(
             AdminCommand.class,
+            BackupKeyCommand.class,
             HealthCommand.class,
             HistoryCommand.class,
             JournalCommand.class,

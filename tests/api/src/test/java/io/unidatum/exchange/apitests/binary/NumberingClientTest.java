@@ -12,6 +12,7 @@ import io.unidatum.exchange.fixtures.cluster.CutLine;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.protocol.Capacity;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Slow
 @Execution(ExecutionMode.CONCURRENT)
 class NumberingClientTest {
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
     private static final int STORED_REQUESTS = 1;
 
     @AutoClose
@@ -90,6 +92,7 @@ class NumberingClientTest {
         final Path backup = new NodeBackup(
                         cluster.members(),
                         folder,
+                        CIPHER,
                         cluster.clientAeronDirectoryName() + "-backup",
                         "127.0.0.1",
                         () -> false)
@@ -97,7 +100,7 @@ class NumberingClientTest {
         exchange.stopPublisher();
         cluster.stopAll();
         IoUtil.delete(cluster.dataDir(0).toFile(), false);
-        new BackupRestore(backup).restore(cluster.dataDir(0));
+        new BackupRestore(backup, CIPHER).restore(cluster.dataDir(0));
         cluster.startAll();
         cluster.awaitLeader();
     }

@@ -11,6 +11,7 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.gateway.EdgeGateway;
+import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.testing.Slow;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Slow
 @Execution(ExecutionMode.CONCURRENT)
 class RestoredExchangeTest {
+    private static final BackupCipher CIPHER = new BackupCipher("a key");
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
     private static final String SECRET = "0123456789abcdef".repeat(2);
 
@@ -37,6 +39,7 @@ class RestoredExchangeTest {
             final Path backup = new NodeBackup(
                             cluster.members(),
                             folder,
+                            CIPHER,
                             cluster.clientAeronDirectoryName() + "-backup",
                             "127.0.0.1",
                             () -> false)
@@ -49,7 +52,7 @@ class RestoredExchangeTest {
             exchange.stopPublisher();
             cluster.stopAll();
             IoUtil.delete(cluster.dataDir(0).toFile(), false);
-            new BackupRestore(backup).restore(cluster.dataDir(0));
+            new BackupRestore(backup, CIPHER).restore(cluster.dataDir(0));
             cluster.startAll();
             cluster.awaitLeader();
 

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -126,7 +127,7 @@ final class RunRestore {
     }
 
     private void check() throws InterruptedException {
-        final String report = require("restore", backup, "--check");
+        final String report = require("restore", backup, "--check", "--earlier-postgres");
         report.lines().forEach(console::line);
         backup = report.lines()
                 .filter(line -> line.startsWith(BACKUP_LINE))
@@ -135,10 +136,11 @@ final class RunRestore {
                 .orElse(backup);
     }
 
-    private void loadDump(final Path dump) throws SQLException, InterruptedException {
+    private void loadDump(final Path dump) throws IOException, SQLException, InterruptedException {
         execute("postgres", "DROP DATABASE IF EXISTS " + RESTORING + " WITH (FORCE)");
         execute("postgres", "CREATE DATABASE " + RESTORING);
-        final List<String> words = new ArrayList<>(server().command("pg_restore", "--exit-on-error"));
+        final String pgRestore = new PostgresDump(server(), options.data).program("pg_restore");
+        final List<String> words = new ArrayList<>(server().command(pgRestore, "--exit-on-error"));
         // Only a superuser may repeat a grant on one of PostgreSQL's own functions, such as pg_switch_wal.
         words.addAll(List.of("--exclude-schema=pg_catalog", "--dbname=" + RESTORING, dump.toString()));
         final ProcessBuilder program = new ProcessBuilder(words);

@@ -147,7 +147,7 @@ final class LedgerCases {
         backups.watch();
     }
 
-    /** Whether the machine has a {@code pg_dump} that is no older than the exchange's PostgreSQL. */
+    /** Whether the machine has a {@code pg_dump} of the version of the exchange's PostgreSQL. */
     static boolean canDump(final RunningExchange exchange) {
         try {
             final Process version = new ProcessBuilder("pg_dump", "--version").start();
@@ -155,7 +155,7 @@ final class LedgerCases {
                     MAJOR.matcher(new String(version.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             return major.find()
                     && Long.parseLong(major.group(1))
-                            >= new LedgerQueries(exchange)
+                            == new LedgerQueries(exchange)
                                     .number("SELECT current_setting('server_version_num')::bigint / 10000");
         } catch (final IOException | SQLException ex) {
             return false;

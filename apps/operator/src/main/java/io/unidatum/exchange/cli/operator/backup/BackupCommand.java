@@ -8,12 +8,12 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.BackupException;
 import io.unidatum.exchange.node.backup.BackupManifest;
-import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.runtime.Unchecked;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "backup",
         description = {
             "Copies snapshot, journal and log of the running cluster into a new folder, verifies them, and "
-                    + "writes a manifest of checksums.",
+                    + "encrypts them with BACKUP_KEY_FILE.",
             "Files that the previous backup has are linked instead of copied.",
             "'exchange restore' restores nodes from it."
         },
@@ -55,17 +55,20 @@ public final class BackupCommand extends ClusterCommand implements UsesRunningSe
         if (everySeconds != null && everySeconds < 1 || kept != null && kept < 1) {
             throw new UserError("--every and --keep: must be at least 1");
         }
-        final BackupCipher cipher = key.cipher(data);
+        final Path usualFolder = data.dataDir().resolve("backups");
+        final Path folder = directory == null ? usualFolder : directory;
+        if (key.isDefault()) {
+            new BackupKey(key.file(data)).createIfFirst(List.of(folder, usualFolder));
+        }
+        final BackupCipher cipher = new BackupCipher(key.required(data));
         Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "backup-stop"));
-        final Path folder = directory == null ? data.dataDir().resolve("backups") : directory;
         final NodeBackup backup = new NodeBackup(
-                        cluster.members(),
-                        folder.toAbsolutePath(),
-                        network.aeronDirectory(
-                                data, "backup-" + ProcessHandle.current().pid()),
-                        network.ownHost(),
-                        this::isStopped)
-                .encryptWith(cipher);
+                cluster.members(),
+                folder.toAbsolutePath(),
+                cipher,
+                network.aeronDirectory(data, "backup-" + ProcessHandle.current().pid()),
+                network.ownHost(),
+                this::isStopped);
         try {
             if (everySeconds == null) {
                 take(backup, folder);
@@ -105,7 +108,7 @@ public final class BackupCommand extends ClusterCommand implements UsesRunningSe
 
     private void take(final NodeBackup backup, final Path directory) throws IOException {
         final Path made = backup.take();
-        print(out(), made, new BackupRestore(made).manifest());
+        print(out(), made, BackupManifest.read(made));
         if (kept != null) {
             new BackupFolder(directory).pruneManualBackups(kept);
         }

@@ -46,6 +46,11 @@ record BackupFolder(Path path) {
         return backups().stream().filter(condition).reduce((older, newer) -> newer);
     }
 
+    boolean hasEncryptedBackups() throws IOException {
+        return Files.exists(repository().resolve("archive"))
+                || newest(StoredBackup::isEncrypted).isPresent();
+    }
+
     /** Keeps only the newest copies of the nodes, but leaves the pairs of {@code exchange backups} to that command. */
     void pruneManualBackups(final int kept) throws IOException {
         final boolean isScheduled = Files.exists(roundLock());

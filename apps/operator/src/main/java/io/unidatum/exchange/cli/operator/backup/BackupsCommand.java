@@ -1,12 +1,14 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.cli.base.LogConfigurator;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.serving.Serving;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.ProcessCommand;
+import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.node.backup.NodeBackup;
 import io.unidatum.exchange.runtime.HealthMetrics;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -52,14 +55,27 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
     @Option(names = "--once", description = "Take one backup now, after any that is in progress, and exit")
     private boolean once;
 
+    private final SettingSource source;
+    private String secret;
+
+    public BackupsCommand(final SettingSource source) {
+        this.source = source;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         final BackupFolder folder = new BackupFolder(backup.folder(data));
+        // pgBackRest's servers have the key in their own configuration, so a new one would not be theirs.
+        if (key.isDefault() && !backup.usesPgBackRest()) {
+            new BackupKey(key.file(data)).createIfFirst(List.of(folder.path()));
+        }
+        secret = key.required(data);
         return once ? takeOnce(folder) : Serving.until("backups", data, serving -> launch(folder));
     }
 
     private int takeOnce(final BackupFolder folder) throws InterruptedException {
         LogConfigurator.level(data.logLevel);
+        missingConfirmation().ifPresent(LOGGER::warn);
         try {
             round(folder, () -> false)
                     .take(time -> out().println("Backup " + folder.path().resolve(NodeBackup.nameAt(time))));
@@ -77,8 +93,10 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         final BackupRound round = round(folder, () -> running.get().isStopped());
         final Instant newest = folder.newestComplete().orElse(null);
         running.set(new Backups(round, backup.interval(), newest, Clock.systemUTC()));
+        final Supplier<BackupsHealth> health = () -> running.get().health().orProblem(missingConfirmation());
+        missingConfirmation().ifPresent(LOGGER::warn);
         final Metrics metrics = new Metrics("backups");
-        HealthMetrics.of(metrics, running.get()::health)
+        HealthMetrics.of(metrics, health::get)
                 .gauge("exchange_backup_age_seconds", "Age of the newest complete backup", BackupsHealth::ageSeconds)
                 .counter("exchange_backup_failures_total", "Backups that could not be taken", BackupsHealth::failures);
         HealthMetrics.of(metrics, () -> folder)
@@ -89,7 +107,7 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
                         "Time since a backup was last restored and reconciled",
                         BackupsCommand::rehearsalAgeSeconds);
         final StatusServer status =
-                StatusServer.launch(network.bindHost, backup.statusPort, "backups", running.get()::health, metrics);
+                StatusServer.launch(network.bindHost, backup.statusPort, "backups", health::get, metrics);
         running.get().start();
         return () -> {
             running.get().close();
@@ -98,22 +116,24 @@ public final class BackupsCommand extends ClusterCommand implements ProcessComma
         };
     }
 
+    /** A missing confirmation is only reported: backups with an uncopied key are better than none. */
+    private Optional<String> missingConfirmation() {
+        final LocalDataFolder local = new LocalDataFolder(data.dataDir());
+        final boolean isDevelopment = local.isOurs()
+                ? !local.isProduction()
+                : source.find("ENABLE_TEST_ACCOUNTS").map(Boolean::parseBoolean).orElse(false);
+        return isDevelopment ? Optional.empty() : new BackupKey(key.file(data)).missingConfirmation(secret);
+    }
+
     private BackupRound round(final BackupFolder folder, final BooleanSupplier isStopped) {
-        final PgBackRest repository = backup.usesPgBackRest() ? PgBackRest.of(backup, data, key.required(data)) : null;
-        final BackupCipher cipher = key.cipher(data);
-        if (cipher == null) {
-            LOGGER.warn(
-                    "BACKUP_KEY_FILE={} does not exist: backups are not encrypted; see "
-                            + "'exchange manual backup#upgrading'",
-                    key.file(data));
-        }
+        final PgBackRest repository = backup.usesPgBackRest() ? PgBackRest.of(backup, data, secret) : null;
+        final BackupCipher cipher = new BackupCipher(secret);
         final String aeronDirectory = network.aeronDirectory(
                 data, once ? "backups-" + ProcessHandle.current().pid() : "backups");
-        final NodeBackup nodes = new NodeBackup(
-                        cluster.members(), folder.path(), aeronDirectory, network.ownHost(), isStopped)
-                .encryptWith(cipher);
+        final NodeBackup nodes =
+                new NodeBackup(cluster.members(), folder.path(), cipher, aeronDirectory, network.ownHost(), isStopped);
         final DatabaseBackups database = repository == null
-                ? new DumpBackups(postgres, data, folder.path(), cipher)
+                ? new DumpBackups(new PostgresDump(postgres, data), folder.path(), cipher)
                 : new WalBackups(
                         repository,
                         postgres.connections(data, "exchange-backups"),

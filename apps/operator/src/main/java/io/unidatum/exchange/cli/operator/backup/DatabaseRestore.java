@@ -6,14 +6,12 @@ import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,6 @@ final class DatabaseRestore {
     static final String END = "end";
 
     private static final String TARGET_NOT_REACHED = "recovery ended before configured recovery target";
-    private static final byte[] DUMP_MAGIC = "PGDMP".getBytes(StandardCharsets.US_ASCII);
     private static final int SOCKET_PORT = 5_432;
     private static final DateTimeFormatter TARGET_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
@@ -88,16 +85,16 @@ final class DatabaseRestore {
         return Optional.empty();
     }
 
+    DumpHeader dumpHeader() throws IOException {
+        return DumpHeader.read(openDump());
+    }
+
     private Optional<String> checkDump() throws IOException {
         copyDump(OutputStream.nullOutputStream());
         if (Files.exists(backup.dumpHashFile())) {
             return Optional.empty();
         }
-        try (InputStream dump = openDump()) {
-            if (!Arrays.equals(dump.readNBytes(DUMP_MAGIC.length), DUMP_MAGIC)) {
-                throw new IOException("the " + describe() + " is no dump of PostgreSQL: use another backup");
-            }
-        }
+        dumpHeader();
         return Optional.of("an earlier release made this backup without a hash of its dump, so the check cannot verify"
                 + " that the dump is complete and unchanged");
     }
@@ -183,7 +180,7 @@ final class DatabaseRestore {
         if (isDump()) {
             final Path dump = data.resolveSibling("postgres.dump");
             writeDump(dump);
-            server.initialise(options.user);
+            server.initialise(options.user, dumpHeader().program());
             server.start(options.host, Map.of());
             server.client("createdb", options.user, options.database);
             server.client(

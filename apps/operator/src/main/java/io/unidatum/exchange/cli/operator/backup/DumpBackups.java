@@ -1,7 +1,5 @@
 package io.unidatum.exchange.cli.operator.backup;
 
-import io.unidatum.exchange.cli.settings.DataSettings;
-import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.node.backup.BackupCipher;
 import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.Sha256;
@@ -23,17 +21,13 @@ final class DumpBackups implements DatabaseBackups {
     static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    private final PostgresSettings postgres;
-    private final DataSettings data;
+    private final PostgresDump dump;
     private final BackupCipher cipher;
     private final Path plain;
     private final Path encrypted;
 
-    /** Creates an instance. {@code cipher} is null if dumps are not encrypted. */
-    DumpBackups(
-            final PostgresSettings postgres, final DataSettings data, final Path folder, final BackupCipher cipher) {
-        this.postgres = postgres;
-        this.data = data;
+    DumpBackups(final PostgresDump dump, final Path folder, final BackupCipher cipher) {
+        this.dump = dump;
         this.cipher = cipher;
         plain = folder.resolve("postgres.unfinished");
         encrypted = folder.resolve("postgres.unfinished" + BackupCipher.SUFFIX);
@@ -49,14 +43,11 @@ final class DumpBackups implements DatabaseBackups {
         deleteUnfinished();
         try {
             Files.createFile(plain, OWNER_ONLY);
-            PostgresDump.run(postgres, data, "--format=custom", "--file=" + plain);
+            dump.write(plain);
             final String hash = hashOf(Files.newInputStream(plain), OutputStream.nullOutputStream());
-            if (cipher == null) {
-                return backup -> store(hash, backup, plain, backup.dumpFile());
-            }
             cipher.encrypt(plain, encrypted);
             Files.delete(plain);
-            return backup -> store(hash, backup, encrypted, backup.encryptedDumpFile());
+            return backup -> store(hash, backup);
         } catch (final IOException | InterruptedException | RuntimeException ex) {
             deleteUnfinished();
             throw ex;
@@ -77,10 +68,9 @@ final class DumpBackups implements DatabaseBackups {
     }
 
     /** The hash comes first, because the dump makes the backup a pair. */
-    private static void store(final String hash, final StoredBackup backup, final Path dump, final Path target)
-            throws IOException {
+    private void store(final String hash, final StoredBackup backup) throws IOException {
         DurableFiles.replace(backup.dumpHashFile(), (hash + "\n").getBytes(StandardCharsets.US_ASCII));
-        DurableFiles.move(dump, target);
+        DurableFiles.move(encrypted, backup.encryptedDumpFile());
     }
 
     private void deleteUnfinished() throws IOException {

@@ -3,28 +3,55 @@ package io.unidatum.exchange.cli.operator.backup;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import java.io.IOException;
-import java.util.stream.Stream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
 
-/**
- * Dumps the whole database with {@code pg_dump}, which fails unless the user can read every table. Queued e-mail is
- * excluded, because it contains password reset links.
- */
-public final class PostgresDump {
-    private PostgresDump() {}
+/** Dumps the database with the {@code pg_dump} of the server's major version, so that this server can restore it. */
+public record PostgresDump(PostgresSettings postgres, DataSettings data) {
+    /** Returns the path of a client program of the server's major version. */
+    public String program(final String name) throws IOException, InterruptedException {
+        return PostgresPrograms.INSTALLED.require(name, serverVersion());
+    }
+
+    /** Makes a dump of the schema and discards it. That is quick, and needs the same privileges as a full dump. */
+    public void test() throws IOException, InterruptedException {
+        final Path file = Files.createTempFile("exchange-schema", ".dump");
+        try {
+            write(file, "--schema-only");
+        } finally {
+            Files.delete(file);
+        }
+    }
 
     /**
-     * Runs {@code pg_dump} and waits for it to exit.
+     * Writes a dump, which fails unless the user can read every table. Queued e-mail is excluded, because it contains
+     * password reset links.
      *
-     * @throws IOException if it fails; the message includes its output.
      * @throws InterruptedException if this thread is interrupted, in which case the program is terminated.
      */
-    public static void run(final PostgresSettings postgres, final DataSettings data, final String... options)
-            throws IOException, InterruptedException {
-        Program.run(
-                postgres.command(
-                        Stream.concat(Stream.of("pg_dump", "--exclude-table-data=people.message"), Stream.of(options))
-                                .toArray(String[]::new)),
-                postgres.environment(data),
-                DatabaseBackups.COPY_TIMEOUT);
+    void write(final Path file, final String... options) throws IOException, InterruptedException {
+        final int server = serverVersion();
+        final List<String> command = postgres.command(
+                PostgresPrograms.INSTALLED.require("pg_dump", server),
+                "--exclude-table-data=people.message",
+                "--format=custom",
+                "--file=" + file);
+        command.addAll(List.of(options));
+        Program.run(command, postgres.environment(data), DatabaseBackups.COPY_TIMEOUT);
+        // A wrapper may run another version than it has reported.
+        DumpHeader.read(Files.newInputStream(file)).requireRestorableTo(server);
+    }
+
+    /** Returns the server's major version. */
+    int serverVersion() throws IOException {
+        try (Connection connection =
+                postgres.connections(data, "exchange-backups").getConnection()) {
+            return connection.getMetaData().getDatabaseMajorVersion();
+        } catch (final SQLException ex) {
+            throw new IOException("the server's version, which pg_dump must have, is unknown: " + ex.getMessage(), ex);
+        }
     }
 }

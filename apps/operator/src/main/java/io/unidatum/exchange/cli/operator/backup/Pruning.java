@@ -5,7 +5,6 @@ import io.unidatum.exchange.node.backup.NodeBackup;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
 final class Pruning {
     private static final Logger LOGGER = LoggerFactory.getLogger(Pruning.class);
     private static final int PERCENT = 100;
-    private static final long DEFAULT_FREE_PERCENT = 10;
 
     private final BackupFolder folder;
     private final BackupSettings settings;
@@ -51,11 +49,6 @@ final class Pruning {
             if (!isShortOfSpace()) {
                 return;
             }
-            if (isKeptByCount(backup)) {
-                LOGGER.warn("space is short: set BACKUP_MIN_FREE_PERCENT to allow deleting {}", backup.nodes());
-                // Deleting newer backups instead would keep this one from ever ageing out.
-                break;
-            }
             LOGGER.warn("event=backup_deleted reason=space folder={}", backup.nodes());
             backup.delete();
             expire(recentSince);
@@ -64,16 +57,6 @@ final class Pruning {
             LOGGER.warn("event=backup_space_short folder={} freeBytes={}", folder.path(), freeBytes.getAsLong());
             expire(Instant.MAX);
         }
-    }
-
-    /** Earlier releases kept BACKUP_KEEP backups on any disk, so only an explicit limit may delete those sooner. */
-    private boolean isKeptByCount(final StoredBackup backup) throws IOException, InterruptedException {
-        return settings.minFreePercent == null
-                && backup.isUnencrypted()
-                && !new Generations(settings.kept, 0, 0)
-                        .expired(folder.backups())
-                        .contains(backup)
-                && !isTooLarge();
     }
 
     private void expire(final Instant recentSince) throws IOException, InterruptedException {
@@ -86,8 +69,8 @@ final class Pruning {
         // A copy that does not fit is deleted, so the free share alone could look sufficient forever.
         final long next = BackupFolder.usedBytes(
                 folder.newest(StoredBackup::isPair).map(StoredBackup::files).orElse(List.of()));
-        final long percent = Objects.requireNonNullElse(settings.minFreePercent, DEFAULT_FREE_PERCENT);
-        final long reserve = Math.max(folder.totalBytes() / PERCENT * percent, NodeBackup.MIN_FREE_BYTES);
+        final long reserve =
+                Math.max(folder.totalBytes() / PERCENT * settings.minFreePercent, NodeBackup.MIN_FREE_BYTES);
         return freeBytes.getAsLong() < reserve + next || isTooLarge();
     }
 

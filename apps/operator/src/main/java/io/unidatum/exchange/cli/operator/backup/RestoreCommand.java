@@ -54,6 +54,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
     private static final int UNFINISHED = 2;
     private static final String COMPLETE = "The backup is complete and unchanged.";
     private static final String NODES_COMPLETE = "The nodes' files are complete and unchanged.";
+    private static final String NO_DATABASE = "PostgreSQL is not part of this backup";
 
     @Mixin
     private ClusterSettings cluster;
@@ -84,8 +85,14 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             description = "With --member: the node's folder (its CLUSTER_DIR); default: DATA_DIR/node-I")
     private Path nodeDir;
 
-    @Option(names = "--check", description = "Only verify the backup")
+    @Option(names = "--check", description = "Only verify that the backup can be restored")
     private boolean checkOnly;
+
+    @Option(
+            names = "--earlier-postgres",
+            description = "With --check: if the backup has only the nodes, verify the nearest earlier backup of "
+                    + "PostgreSQL instead of failing")
+    private boolean acceptsEarlierDatabase;
 
     @Option(names = "--compare-with-postgres", description = "Only list what PostgreSQL has beyond the backup")
     private boolean compare;
@@ -170,6 +177,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         if (scratch != null) {
             AeronPath.check("--rehearse", scratch.toAbsolutePath().normalize().toString());
         }
+        if (acceptsEarlierDatabase && !checkOnly) {
+            throw new UserError("--earlier-postgres needs --check");
+        }
         if (until != null && postgresTarget == null) {
             throw new UserError("--until needs --postgres-to");
         }
@@ -192,29 +202,51 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         if (scratch != null) {
             return rehearse(stored);
         }
-        final BackupRestore restore = new BackupRestore(backup, key.cipher(data));
+        final BackupRestore restore = new BackupRestore(backup, key.cipherIfPresent(data));
         BackupCommand.print(out(), backup, restore.manifest());
         if (compare) {
             return compare(afterSequence == null ? restore.manifest().sequence() : afterSequence);
         }
         restore.verify();
+        if (checkOnly) {
+            checkDatabase(stored);
+            return 0;
+        }
+        out().println(NODES_COMPLETE);
         if (!stored.hasDatabase()) {
-            // This is no error, because 'exchange backup' leaves the database to the operator's own tools.
-            out().println(NODES_COMPLETE);
-            out().println("Warning: PostgreSQL is not part of this backup. You also need a backup of the database "
-                    + "that is no newer.");
-        } else if (checkOnly) {
-            final Optional<String> unverified = database(stored).check();
-            out().println(unverified.isEmpty() ? COMPLETE : NODES_COMPLETE);
-            unverified.ifPresent(doubt -> out().println("Warning: " + doubt + "."));
-            out().println("Only --rehearse shows whether the contents of PostgreSQL's files are intact.");
-        } else {
-            out().println(NODES_COMPLETE);
+            out().println("Warning: " + NO_DATABASE + ". You also need a backup of the database that is no newer.");
         }
-        if (!checkOnly) {
-            restore(restore);
-        }
+        restore(restore);
         return 0;
+    }
+
+    private void checkDatabase(final StoredBackup stored) throws IOException, InterruptedException {
+        if (!stored.hasDatabase() && !acceptsEarlierDatabase) {
+            out().println(NODES_COMPLETE);
+            throw new UserError(NO_DATABASE + ", so it cannot restore the exchange: 'exchange backups' takes both");
+        }
+        final DatabaseRestore database = database(stored);
+        final Optional<String> unverified = database.check();
+        requireRestorable(database);
+        out().println(unverified.isEmpty() && stored.hasDatabase() ? COMPLETE : NODES_COMPLETE);
+        unverified.ifPresent(doubt -> out().println("Warning: " + doubt + "."));
+        out().println("Only --rehearse shows whether the contents of PostgreSQL's files are intact.");
+    }
+
+    /** A server that is lost cannot be asked, and is expected to come back in the version that was dumped. */
+    private void requireRestorable(final DatabaseRestore database) throws IOException {
+        if (!database.isDump()) {
+            return;
+        }
+        final DumpHeader header = database.dumpHeader();
+        int server;
+        try {
+            server = new PostgresDump(postgres, data).serverVersion();
+        } catch (final IOException unreachable) {
+            server = header.server();
+            out().println("  The server does not answer, so the dump is checked for PostgreSQL " + server);
+        }
+        header.requireRestorableTo(server);
     }
 
     private int saveLedger() throws IOException, SQLException {
@@ -272,7 +304,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
 
     private int rehearse(final StoredBackup stored) throws IOException, InterruptedException, SQLException {
         // A mistake in the key or the folder says nothing about the backup, so an earlier mark stays.
-        final BackupCipher cipher = key.cipher(data);
+        final BackupCipher cipher = key.cipherIfPresent(data);
         PrivateFolder.create(scratch);
         Report report = null;
         boolean hasRightKey = true;
@@ -280,8 +312,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             final BackupRestore nodes = new BackupRestore(backup, cipher);
             BackupCommand.print(out(), backup, nodes.manifest());
             nodes.requireKey();
-            report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
-                    .run(nodes, database(stored));
+            final DatabaseRestore database = database(stored);
+            requireRestorable(database);
+            report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out()).run(nodes, database);
             out().print(report.text());
         } catch (final BackupKeyException ex) {
             hasRightKey = false;

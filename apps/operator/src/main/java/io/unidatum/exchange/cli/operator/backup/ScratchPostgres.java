@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.operator.backup;
 
 import io.unidatum.exchange.runtime.Unchecked;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
@@ -24,8 +22,6 @@ final class ScratchPostgres implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final long POLL_MS = 100;
     private static final int STATUS_LINE = 7;
-    private static final int MAX_MAJOR_VERSION = 40;
-    private static final int MIN_MAJOR_VERSION = 13;
     private static final int LOCKS_FOR_CLIENTS = 1_024;
 
     /** For a folder that goes into service: it records the limit, and no standby can start on it with a lower one. */
@@ -46,11 +42,12 @@ final class ScratchPostgres implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Creates an empty database cluster with the PATH's version, or else the newest that is installed. */
-    void initialise(final String superuser) throws IOException, InterruptedException {
+    /** Creates an empty database cluster of the given major version, or else of the next newer one that is there. */
+    void initialise(final String superuser, final int major) throws IOException, InterruptedException {
+        final Integer installed = PostgresPrograms.INSTALLED.versions("initdb").ceilingKey(major);
         Program.run(
                 Program.unprivileged(List.of(
-                        program("initdb"),
+                        PostgresPrograms.INSTALLED.require("initdb", installed == null ? major : installed),
                         "--no-sync",
                         "--no-locale",
                         "--encoding=UTF8",
@@ -157,27 +154,9 @@ final class ScratchPostgres implements AutoCloseable {
         }
     }
 
-    /** Finds a program of the data's major version where Debian or Red Hat install it, or else on the PATH. */
-    private String program(final String name) throws IOException {
-        final Path versionFile = data.resolve("PG_VERSION");
-        if (!Files.exists(versionFile) && isOnPath(name)) {
-            // A dump comes from the PATH's pg_dump, which an older server might not understand.
-            return name;
-        }
-        final Stream<String> versions = Files.exists(versionFile)
-                ? Stream.of(Files.readString(versionFile).strip())
-                : Stream.iterate(MAX_MAJOR_VERSION, major -> major >= MIN_MAJOR_VERSION, major -> major - 1)
-                        .map(String::valueOf);
-        return versions.flatMap(major -> Stream.of("/usr/lib/postgresql/" + major, "/usr/pgsql-" + major))
-                .map(home -> Path.of(home, "bin", name))
-                .filter(Files::isExecutable)
-                .map(Path::toString)
-                .findFirst()
-                .orElse(name);
-    }
-
-    private static boolean isOnPath(final String name) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, name)));
+    /** Finds a program of the data's major version. */
+    private String program(final String name) throws IOException, InterruptedException {
+        final String major = Files.readString(data.resolve("PG_VERSION")).strip();
+        return PostgresPrograms.INSTALLED.require(name, Integer.parseInt(major));
     }
 }

@@ -28,6 +28,7 @@ record StoredBackup(Path nodes) implements Generations.Member {
         return sibling(".restore-point");
     }
 
+    /** The plaintext dump that earlier releases could write. */
     Path dumpFile() {
         return sibling(".postgres");
     }
@@ -61,9 +62,9 @@ record StoredBackup(Path nodes) implements Generations.Member {
         return isPair() && Files.exists(rehearsalFile());
     }
 
-    /** Whether it has the unencrypted layout of earlier releases. */
-    boolean isUnencrypted() {
-        return Files.exists(dumpFile()) || Files.exists(nodes.resolve("cluster/recording.log"));
+    boolean isEncrypted() {
+        return Stream.of(pointFile(), encryptedDumpFile(), nodes.resolve("cluster/recording.log" + BackupCipher.SUFFIX))
+                .anyMatch(Files::exists);
     }
 
     Optional<RestorePoint> point() throws IOException {

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.cli.operator.deploy;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.backup.BackupKey;
+import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.SecretFile;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.network.keys.MasterSeed;
@@ -61,7 +63,6 @@ final class DeploymentSecrets {
     /** This is generated but not required, because backups are optional. */
     private static final Password BACKUP_PASSWORD = new Password("", "backup.password", List.of("backups"));
 
-    /** Its presence encrypts backups, which an existing deployment's restore scripts could then no longer read. */
     private static final Password BACKUP_KEY = new Password("", "backup.key", List.of("backups"));
 
     /** This secret is generated only if webhooks are configured, because its presence enables them in the gateway. */
@@ -103,35 +104,40 @@ final class DeploymentSecrets {
     }
 
     /**
-     * Creates the missing secrets. The operator key and the custody seed are never regenerated: the cluster would not
-     * accept a new key, and a new seed would not control the existing DEC.
+     * Creates the missing secrets. The operator key, the custody seed and the backup key are never regenerated: the
+     * cluster would not accept a new key, a new seed would not control the existing DEC, and a new backup key would not
+     * open the existing backups.
      *
      * @return the names of the files created, relative to the folder.
-     * @throws UserError if a file cannot be written, a stored password differs from the settings, the custody seed is
-     *     lost, or test accounts are enabled on a production exchange.
+     * @throws UserError if a file cannot be written, a stored password differs from the settings, the custody seed or
+     *     the backup key is lost, or test accounts are enabled on a production exchange.
      */
     List<String> make() {
+        requireBackupKeyNotLost();
         if (source.find("ENABLE_TEST_ACCOUNTS").filter("true"::equalsIgnoreCase).isPresent()) {
             markAsDevelopment();
         }
         final List<String> made = new ArrayList<>();
         // Create the seed first, because existing keys are taken as proof that a seed existed.
         makeSeed(made);
-        // This precedes the keys, so that an interrupted first run is not mistaken for an older deployment.
-        if (!isMade() || asksForPgBackRest()) {
-            inheritBackupKey(made);
-            makePassword(BACKUP_KEY, made);
-        }
+        inheritBackupKey(made);
+        makePassword(BACKUP_KEY, made);
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
         makePassword(BACKUP_PASSWORD, made);
         return made;
     }
 
-    private boolean asksForPgBackRest() {
-        return source.find("BACKUP_POSTGRES")
-                .filter(List.of("pgbackrest", "external")::contains)
-                .isPresent();
+    private void requireBackupKeyNotLost() {
+        final BackupKey key = new BackupKey(root.resolve("backups/backup.key"));
+        key.requireNotLost(source.find("BACKUP_FOLDER").stream()
+                .map(folder -> DataSettings.resolve(source.dataDir(), Path.of(folder)))
+                .toList());
+        final boolean hasPgBackRest =
+                Files.exists(root.resolve("pgbackrest")) || Files.exists(root.resolve("backups/pgbackrest"));
+        if (hasPgBackRest && !Files.exists(key.file())) {
+            throw key.lost("pgBackRest was set up with it");
+        }
     }
 
     /**

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "Back up ledger/custody.seed, which is the exchange's DEC, and operator/operator.key, which "
-                    + "controls the exchange."
+            "Back up ledger/custody.seed, which is the exchange's DEC, operator/operator.key, which "
+                    + "controls the exchange, and backups/backup.key, which opens the backups."
         })
 public final class SecretsCommand extends BaseCommand {
     @Parameters(paramLabel = "FOLDER", description = "The folder for the processes' folders.")

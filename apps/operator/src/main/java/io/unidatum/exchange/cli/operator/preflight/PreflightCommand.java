@@ -40,7 +40,6 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -317,8 +316,7 @@ public final class PreflightCommand extends ClusterCommand
             check.expect(folder.resolve("webhooks.secret"));
         }
         if (parts.contains(HostProcess.BACKUPS)) {
-            // Without its key, no backup can be restored.
-            check.expect(folder.resolve("backup.key"));
+            check.backupKey(backupKey.file(data));
             check.expect(folder.resolve("backup.password"));
         }
         final TlsFiles files = tls.files(data);
@@ -369,9 +367,6 @@ public final class PreflightCommand extends ClusterCommand
         dump(findings);
         findings.warn(
                 "backups", "each one dumps the whole database, which suits only a small one: see BACKUP_POSTGRES");
-        if (!Files.exists(backupKey.file(data))) {
-            findings.warn("backups", "they are not encrypted: create BACKUP_KEY_FILE");
-        }
     }
 
     private void backupTargets(final Findings findings) {
@@ -410,16 +405,15 @@ public final class PreflightCommand extends ClusterCommand
         }
     }
 
-    /** Tests pg_dump with a schema-only dump, which is quick and needs the same privileges as a full one. */
     private void dump(final Findings findings) {
         try {
-            PostgresDump.run(postgres, data, "--schema-only", "--file=/dev/null");
-            findings.ok("pg_dump", "can read the whole database");
+            new PostgresDump(postgres, data).test();
+            findings.ok("pg_dump", "has the server's version, and can read the whole database");
         } catch (final IOException ex) {
-            findings.fail(
-                    "pg_dump",
-                    ex.getMessage() + ". It must be of the server's version or later, and POSTGRES_USER a member of "
-                            + "every role that owns tables: GRANT gateway TO exchange");
+            final String grant =
+                    ". POSTGRES_USER must be a member of every role that owns tables: " + "GRANT gateway TO exchange";
+            final String reason = String.valueOf(ex.getMessage());
+            findings.fail("pg_dump", reason + (reason.contains("permission denied") ? grant : ""));
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }

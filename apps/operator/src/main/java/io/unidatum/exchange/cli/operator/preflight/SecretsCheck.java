@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.preflight;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.backup.BackupKey;
 import io.unidatum.exchange.cli.settings.KeyFile;
 import io.unidatum.exchange.cli.settings.SecretFile;
 import java.io.IOException;
@@ -41,6 +42,23 @@ final class SecretsCheck {
             try {
                 SecretFile.read(file, setting);
                 findings.ok(setting, file.toString());
+            } catch (final UserError ex) {
+                findings.fail(setting, ex.getMessage());
+            }
+        }
+    }
+
+    /** Checks the key of the backups, and that the operator has confirmed a copy of it. */
+    void backupKey(final Path file) {
+        final String setting = "BACKUP_KEY_FILE";
+        final BackupKey key = new BackupKey(file);
+        expect(key.confirmationFile());
+        if (isProtected(file, setting)) {
+            try {
+                key.missingConfirmation(SecretFile.read(file, setting).orElseThrow())
+                        .ifPresentOrElse(
+                                step -> findings.fail(setting, step),
+                                () -> findings.ok(setting, "a copy of " + file + " is confirmed"));
             } catch (final UserError ex) {
                 findings.fail(setting, ex.getMessage());
             }

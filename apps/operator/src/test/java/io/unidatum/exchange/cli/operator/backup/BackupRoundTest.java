@@ -100,7 +100,6 @@ class BackupRoundTest {
         take();
         take();
         final StoredBackup newest = backups().get(2);
-        settings.minFreePercent = 10L;
         freeBytes = 0;
         failing = Set.of("base", "point", "nodes");
 
@@ -121,30 +120,15 @@ class BackupRoundTest {
     }
 
     @Test
-    void shouldKeepAsManyUnencryptedBackupsAsEarlierReleasesOnAFullDisk() throws Exception {
-        settings.kept = 3;
-        for (int i = 0; i < 4; i++) {
-            take();
-        }
-        final List<StoredBackup> before = backups();
-        assertThat(before).as("with the first of the day").hasSize(4);
+    void shouldDeleteThePlaintextBackupsOfEarlierReleasesOnAFullDiskLikeAnyOther() throws Exception {
+        take();
+        final StoredBackup plaintext = backups().get(0);
+        DurableFiles.move(plaintext.encryptedDumpFile(), plaintext.dumpFile());
         freeBytes = 0;
 
         take();
 
-        assertThat(backups()).hasSize(3).startsWith(before.get(2), before.get(3));
-    }
-
-    @Test
-    void shouldDeleteEncryptedBackupsOnAFullDiskByDefault() throws Exception {
-        take();
-        final StoredBackup encrypted = backups().get(0);
-        DurableFiles.move(encrypted.dumpFile(), encrypted.encryptedDumpFile());
-        freeBytes = 0;
-
-        take();
-
-        assertThat(backups()).hasSize(1).doesNotContain(encrypted);
+        assertThat(backups()).hasSize(1).doesNotContain(plaintext);
     }
 
     @Test
@@ -212,7 +196,7 @@ class BackupRoundTest {
         if (failing.contains(name)) {
             throw new IllegalStateException("no " + name);
         }
-        return backup -> DurableFiles.replaceSecret(backup.dumpFile(), name);
+        return backup -> DurableFiles.replaceSecret(backup.encryptedDumpFile(), name);
     }
 
     private final class Database implements DatabaseBackups {

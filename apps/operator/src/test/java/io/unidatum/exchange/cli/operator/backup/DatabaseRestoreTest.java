@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 class DatabaseRestoreTest {
     private static final String KEY = "a key";
     private static final String DUMP = "a row\n".repeat(10_000);
+
+    /** The headers that pg_dump 15 and 18 write for a server of version 15. */
+    private static final String BY_15 =
+            "5047444d50010e000408010101000000000b000000000a000000001500000000050000000000000000007f0000"
+                    + "0000000000000008000000706f737467726573001e00000031352e3138202844656269616e2031352e31382d30"
+                    + "2b6465623132753129001e00000031352e3138202844656269616e2031352e31382d302b6465623132753129";
+
+    private static final String BY_18 =
+            "5047444d5001100004080101000b000000000a000000001500000000050000000000000000007f000000000000"
+                    + "00000008000000706f737467726573001e00000031352e3138202844656269616e2031352e31382d302b646562"
+                    + "3132753129000400000031382e36";
 
     @TempDir
     private Path folder;
@@ -47,7 +59,7 @@ class DatabaseRestoreTest {
     void shouldVerifyADumpByItsHashOrSayThatItCannot() throws Exception {
         assertThatThrownBy(restore::check).hasMessageContaining("is no dump");
 
-        Files.writeString(backup.dumpFile(), "PGDMP" + DUMP);
+        Files.write(backup.dumpFile(), HexFormat.of().parseHex(BY_15));
         assertThat(restore.check()).get().asString().contains("cannot verify");
 
         Files.writeString(
@@ -61,6 +73,19 @@ class DatabaseRestoreTest {
             assertThatThrownBy(() -> restore.writeTo(folder.resolve("dump"), null))
                     .hasMessageContaining("its hash differs");
         }
+    }
+
+    @Test
+    void shouldRefuseADumpForAServerThatIsOlderThanItsProgram() throws Exception {
+        Files.write(backup.dumpFile(), HexFormat.of().parseHex(BY_15));
+        assertThat(restore.dumpHeader()).isEqualTo(new DumpHeader(15, 15));
+        restore.dumpHeader().requireRestorableTo(15);
+        restore.dumpHeader().requireRestorableTo(18);
+
+        Files.write(backup.dumpFile(), HexFormat.of().parseHex(BY_18));
+        assertThat(restore.dumpHeader()).isEqualTo(new DumpHeader(15, 18));
+        assertThatThrownBy(() -> restore.dumpHeader().requireRestorableTo(15))
+                .hasMessageContaining("PostgreSQL 15 cannot restore it");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
+import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,27 +55,34 @@ class SecretsCommandTest {
                 .hasSameTextualContentAs(folder.resolve("webhooks/webhooks.secret"));
     }
 
-    @Test
-    void shouldNotEncryptAnOlderDeploymentsBackupsUnasked() throws IOException {
-        secrets(Map.of()).make();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "backups/backup.key.confirmed",
+                "backups/pgbackrest",
+                "pgbackrest",
+                "stored/backup-20260101-000000-000Z.postgres.gz.enc"
+            })
+    void shouldNotReplaceALostBackupKey(final String evidence) throws IOException {
+        final DeploymentSecrets secrets =
+                secrets(Map.of("BACKUP_FOLDER", folder + "/stored", "BACKUP_POSTGRES", "pgbackrest"));
+        secrets.make();
         Files.delete(folder.resolve("backups/backup.key"));
+        DurableFiles.replaceSecret(folder.resolve(evidence), "");
 
-        assertThat(secrets(Map.of()).make()).isEmpty();
-        assertThat(secrets(Map.of("BACKUP_POSTGRES", "")).make()).isEmpty();
-        assertThat(secrets(Map.of("BACKUP_POSTGRES", "dump")).make()).isEmpty();
-        assertThat(secrets(Map.of()).problems()).isEmpty();
+        assertThatThrownBy(secrets::make).hasMessageContaining("bring the key's copy back");
+        assertThat(folder.resolve("backups/backup.key")).doesNotExist();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"pgbackrest", "external"})
-    void shouldLetAnOlderDeploymentsOfflinePasswordOpenItsNewBackups(final String method) throws IOException {
+    @Test
+    void shouldLetAnOlderDeploymentsOfflinePasswordOpenItsNewBackups() throws IOException {
         final Path key = folder.resolve("backups/backup.key");
         final Path password = folder.resolve("backups/backup.password");
         secrets(Map.of()).make();
         final String offline = Files.readString(password);
         Files.delete(key);
 
-        assertThat(secrets(Map.of("BACKUP_POSTGRES", method)).make()).containsExactly("backup.key");
+        assertThat(secrets(Map.of()).make()).containsExactly("backup.key");
         assertThat(key).hasContent(offline);
 
         Files.delete(password);

@@ -2,6 +2,8 @@ package io.unidatum.exchange.cli.operator.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.cli.operator.backup.BackupKey;
+import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,6 +43,21 @@ class SecretsCheckTest {
 
         assertThat(findings.failures()).isOne();
         assertThat(printed.toString()).contains("chmod 600 " + file).doesNotContain("secret of the database");
+    }
+
+    @Test
+    void shouldFailForABackupKeyThatIsMissingOrHasNoConfirmedCopy() throws IOException {
+        final Path file = folder.resolve("backup.key");
+        check.backupKey(file);
+        DurableFiles.replaceSecret(file, "a key");
+        DurableFiles.replaceSecret(new BackupKey(file).confirmationFile(), "the hash of another key");
+
+        check.backupKey(file);
+        check.others(folder);
+
+        assertThat(printed.toString()).contains("there is no file", "exchange backup-key --confirm");
+        assertThat(findings.failures()).isEqualTo(2);
+        assertThat(findings.warnings()).isZero();
     }
 
     @Test

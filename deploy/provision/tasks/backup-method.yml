@@ -1,0 +1,8 @@
+# A site that has never had a key makes dumps. With a key, the default method would restart its PostgreSQL unasked.
+- name: Refuse to choose the method of an older site's backups
+  assert:
+    that: has_had_backup_key or backup_settings.BACKUP_POSTGRES | default('', true) != '' or (secrets ~ '/exchange.id') is not file
+    fail_msg: >-
+      The backups have no key, so nothing was restarted. Set BACKUP_POSTGRES to dump or pgbackrest in
+      process_settings.backups, and run provision again: see 'exchange manual backup#upgrading'
+    quiet: true
