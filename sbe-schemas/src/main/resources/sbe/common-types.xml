@@ -174,6 +174,10 @@
         <choice name="trade" description="New, amend, cancel">1</choice>
         <choice name="withdraw" description="Withdrawals">2</choice>
     </set>
+    <enum name="KeyOwner" encodingType="uint8" description="Who has created an API key">
+        <validValue name="OPERATOR">1</validValue>
+        <validValue name="CUSTOMER" description="The customer, through the accounts service. Sessions are such keys too">2</validValue>
+    </enum>
     <enum name="BalanceChangeKind" encodingType="uint8">
         <validValue name="DEPOSIT">1</validValue>
         <validValue name="ADJUSTMENT" description="An operator's audited correction, either sign">2</validValue>

@@ -108,6 +108,7 @@
         <field name="enabled" id="7" type="BooleanType"/>
         <field name="expireTime" id="8" type="int64" sinceVersion="3" presence="optional" description="Null or 0: never"/>
         <field name="networks" id="9" type="networkList" sinceVersion="3"/>
+        <field name="owner" id="10" type="KeyOwner" sinceVersion="9" description="Null if the key is older than encoding version 14"/>
     </sbe:message>
     <sbe:message name="PrincipalChanged" id="17">
         <field name="origin" id="1" type="origin"/>

@@ -111,6 +111,7 @@
         <field name="enabled" id="5" type="BooleanType"/>
         <field name="expireTime" id="6" type="int64" sinceVersion="3" description="0: never"/>
         <field name="networks" id="7" type="networkList" sinceVersion="3"/>
+        <field name="owner" id="8" type="KeyOwner" sinceVersion="10" description="Null if the key is older than encoding version 14"/>
     </sbe:message>
     <sbe:message name="BalanceState" id="8">
         <field name="account" id="1" type="uint64"/>

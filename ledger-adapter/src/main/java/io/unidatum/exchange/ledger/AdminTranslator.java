@@ -5,6 +5,7 @@ import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.event.AccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
@@ -48,11 +49,12 @@ final class AdminTranslator {
           updated_at = excluded.updated_at
         """;
     private static final String API_KEY = """
-        INSERT INTO api_keys (api_key_id, account_id, generation, permissions, enabled, sequence, updated_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO api_keys (api_key_id, account_id, generation, permissions, enabled, sequence, updated_at, owner)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?::text)
         ON CONFLICT (api_key_id) DO UPDATE SET
           account_id = excluded.account_id, generation = excluded.generation, permissions = excluded.permissions,
-          enabled = excluded.enabled, sequence = excluded.sequence, updated_at = excluded.updated_at
+          enabled = excluded.enabled, sequence = excluded.sequence, updated_at = excluded.updated_at,
+          owner = coalesce(excluded.owner, api_keys.owner)
         """;
     private static final String PRINCIPAL = """
         INSERT INTO principals (public_key, role, enabled, sequence, updated_at) VALUES (?, ?, ?, ?, ?)
@@ -178,6 +180,7 @@ final class AdminTranslator {
     static void onApiKey(
             final JournalBatch batch, final long sequence, final long time, final ApiKeyChangedDecoder event) {
         final boolean enabled = event.enabled() == BooleanType.TRUE;
+        final String owner = event.owner() == KeyOwner.NULL_VAL ? null : event.owner().name();
         batch.reference.add(
                 API_KEY,
                 event.apiKeyId(),
@@ -186,7 +189,8 @@ final class AdminTranslator {
                 event.permissions().getRaw(),
                 enabled,
                 sequence,
-                ReferenceRows.time(time));
+                ReferenceRows.time(time),
+                owner);
         final AuditDetails details = new AuditDetails("ApiKeyChanged")
                 .amount("apiKeyId", event.apiKeyId())
                 .number("generation", event.generation())
@@ -197,6 +201,9 @@ final class AdminTranslator {
         }
         if (!event.networks().isEmpty()) {
             details.text("networks", event.networks());
+        }
+        if (owner != null) {
+            details.text("owner", owner);
         }
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }

@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.Hash256Encoder;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -150,7 +151,8 @@ final class JournalScript {
         event.permissions().clear().read(true).trade(true);
         event.enabled(enabled ? BooleanType.TRUE : BooleanType.FALSE)
                 .expireTime(0)
-                .networks("");
+                .networks("")
+                .owner(KeyOwner.CUSTOMER);
         return this;
     }
 

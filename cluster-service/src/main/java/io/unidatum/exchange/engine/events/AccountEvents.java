@@ -46,12 +46,7 @@ public final class AccountEvents {
 
     public void apiKeyChanged(final int account, final ApiKeys.ApiKey key) {
         apiKeyChanged
-                .wrapAndApplyHeader(
-                        framer.buffer(),
-                        key.isRestricted()
-                                ? framer.next(ApiKeyChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_3)
-                                : framer.next(ApiKeyChangedEncoder.expireTimeEncodingOffset()),
-                        header)
+                .wrapAndApplyHeader(framer.buffer(), reserve(key), header)
                 .account(accounts.id(account))
                 .accountSequence(accounts.nextSequence(account))
                 .apiKeyId(key.id())
@@ -64,13 +59,25 @@ public final class AccountEvents {
                 .trade((key.permissions() & Permissions.TRADE) != 0)
                 .withdraw((key.permissions() & Permissions.WITHDRAW) != 0);
         origin.write(apiKeyChanged.origin());
-        if (key.isRestricted()) {
+        if (key.isRestricted() || key.owner() != null) {
             apiKeyChanged.expireTime(key.expireTime());
             key.networks()
                     .write(
                             apiKeyChanged.buffer(),
                             apiKeyChanged.offset() + ApiKeyChangedEncoder.networksEncodingOffset());
         }
+        if (key.owner() != null) {
+            apiKeyChanged.owner(key.owner());
+        }
+    }
+
+    private int reserve(final ApiKeys.ApiKey key) {
+        if (key.owner() != null) {
+            return framer.next(ApiKeyChangedEncoder.BLOCK_LENGTH, JournalFramer.VERSION_9);
+        }
+        return key.isRestricted()
+                ? framer.next(ApiKeyChangedEncoder.ownerEncodingOffset(), JournalFramer.VERSION_3)
+                : framer.next(ApiKeyChangedEncoder.expireTimeEncodingOffset());
     }
 
     /** Writes the debit, then the credit. Only the credit has the note's id, so that it occurs once in the journal. */

@@ -16,6 +16,7 @@ import io.unidatum.exchange.engine.state.Lifecycle;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
@@ -86,7 +87,7 @@ final class RegistrySnapshotReader {
             }
             default -> {
                 apiKey.wrap(buffer, block, blockLength, version);
-                readApiKey(blockLength >= ApiKeyStateDecoder.BLOCK_LENGTH);
+                readApiKey(blockLength);
             }
         }
     }
@@ -163,9 +164,9 @@ final class RegistrySnapshotReader {
         }
     }
 
-    private void readApiKey(final boolean hasTerms) {
-        SnapshotReader.check(
-                state.accounts.get(apiKey.account()) != NO_ACCOUNT, "an API key belongs to an unknown account");
+    private void readApiKey(final int blockLength) {
+        final boolean hasTerms = blockLength >= ApiKeyStateDecoder.ownerEncodingOffset();
+        final boolean hasOwner = blockLength >= ApiKeyStateDecoder.BLOCK_LENGTH && apiKey.owner() != KeyOwner.NULL_VAL;
         final int owner = state.accounts.get(apiKey.account());
         SnapshotReader.check(owner != NO_ACCOUNT, "an API key belongs to an unknown account");
         state.apiKeys.set(
@@ -182,6 +183,7 @@ final class RegistrySnapshotReader {
                                         .read(
                                                 apiKey.buffer(),
                                                 apiKey.offset() + ApiKeyStateDecoder.networksEncodingOffset())
-                                : FixedText.EMPTY));
+                                : FixedText.EMPTY,
+                        hasOwner ? apiKey.owner() : null));
     }
 }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.engine.state.Principals;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateEncoder;
@@ -107,17 +108,24 @@ final class RegistrySnapshotWriter {
                 .account(value.account())
                 .generation(value.generation())
                 .enabled(value.enabled() ? BooleanType.TRUE : BooleanType.FALSE)
-                .expireTime(value.expireTime());
+                .expireTime(value.expireTime())
+                .owner(value.owner() == null ? KeyOwner.NULL_VAL : value.owner());
         value.networks().write(apiKey.buffer(), apiKey.offset() + ApiKeyStateEncoder.networksEncodingOffset());
         apiKey.permissions()
                 .clear()
                 .read((value.permissions() & Permissions.READ) != 0)
                 .trade((value.permissions() & Permissions.TRADE) != 0)
                 .withdraw((value.permissions() & Permissions.WITHDRAW) != 0);
-        output.emit(
-                output.version() >= SnapshotWriter.WITH_KEY_TERMS
-                        ? ApiKeyStateEncoder.BLOCK_LENGTH
-                        : ApiKeyStateEncoder.expireTimeEncodingOffset());
+        output.emit(apiKeyLength());
+    }
+
+    private int apiKeyLength() {
+        if (output.version() >= SnapshotWriter.WITH_KEY_OWNERS) {
+            return ApiKeyStateEncoder.BLOCK_LENGTH;
+        }
+        return output.version() >= SnapshotWriter.WITH_KEY_TERMS
+                ? ApiKeyStateEncoder.ownerEncodingOffset()
+                : ApiKeyStateEncoder.expireTimeEncodingOffset();
     }
 
     private int instrumentLength() {

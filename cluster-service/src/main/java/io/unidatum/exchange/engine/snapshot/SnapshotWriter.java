@@ -31,6 +31,7 @@ public final class SnapshotWriter {
     static final int WITH_SENDERS = 9;
     static final int WITH_DEADLINES = 10;
     static final int WITH_REFERENCE_PRICES = 11;
+    static final int WITH_KEY_OWNERS = 11;
 
     private static final int WITH_LISTS_AND_LIMITS = 5;
 

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -9,7 +10,8 @@ import java.util.TreeMap;
 public final class ApiKeys {
     /**
      * The current state of a key. {@code permissions} holds ApiPermissions bits. An {@code expireTime} of 0 means no
-     * expiry, and an empty {@code networks} allows all networks.
+     * expiry, and an empty {@code networks} allows all networks. The {@code owner} is null if the key is older than
+     * encoding version 14.
      */
     public record ApiKey(
             long id,
@@ -18,7 +20,8 @@ public final class ApiKeys {
             int permissions,
             boolean enabled,
             long expireTime,
-            FixedText networks) {
+            FixedText networks,
+            KeyOwner owner) {
         /** Whether the key has an expiry or a network restriction, which requires encoding version 5. */
         public boolean isRestricted() {
             return expireTime != 0 || !networks.isEmpty();

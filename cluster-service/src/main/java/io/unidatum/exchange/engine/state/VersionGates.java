@@ -416,4 +416,9 @@ public abstract class VersionGates {
     public final boolean forgetsRefusedPayments() {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
+
+    /** Whether a new API key records who has created it. */
+    public final boolean recordsKeyOwners() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
 }

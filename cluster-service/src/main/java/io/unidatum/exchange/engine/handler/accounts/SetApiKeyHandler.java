@@ -13,6 +13,7 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
@@ -76,7 +77,8 @@ public final class SetApiKeyHandler implements CommandHandler {
                 permissions,
                 enabled == BooleanType.TRUE,
                 expireTime,
-                networks);
+                networks,
+                ownerOf(before, command.role(), enabled == BooleanType.TRUE));
         state.apiKeys.set(account, key);
         events.apiKeyChanged(account, key);
         if (state.spendingLimits.countOf(key.id()) != 0
@@ -87,5 +89,16 @@ public final class SetApiKeyHandler implements CommandHandler {
             limits.lift(account, key.id());
         }
         return RejectReason.NONE;
+    }
+
+    /** An operator's change keeps the owner. The accounts service enables only its own keys, but may revoke any. */
+    private KeyOwner ownerOf(final ApiKeys.ApiKey before, final Role sender, final boolean enables) {
+        if (!state.recordsKeyOwners()) {
+            return null;
+        }
+        if (sender == Role.ACCOUNTS && (before == null || enables)) {
+            return KeyOwner.CUSTOMER;
+        }
+        return before == null ? KeyOwner.OPERATOR : before.owner();
     }
 }

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.cli.operator.recovery;
 
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,14 +10,17 @@ import java.util.List;
 /**
  * Compares customers' sessions and API keys in the schema {@code people} with those in the ledger. The two differ if
  * only one of PostgreSQL and the nodes has lost changes, or if only one has been repaired.
+ *
+ * <p>A key from below encoding version 14 may have no recorded owner. It counts as a customer's wherever the accounts
+ * service could have created it, because a recovery then revokes it and never grants it again.
  */
 public record CustomerKeys(Connection connection) {
-    /** The accounts service takes a key's generation from the clock, whereas operators count from 1. */
-    private static final long GENERATION_TOLERANCE_S = 3_600;
-
-    private static final String UNLISTED = """
-            SELECT a.api_key_id, a.account_id, a.generation, a.permissions FROM api_keys a
-            WHERE a.enabled AND abs(a.generation - extract(epoch FROM a.updated_at)) < ?
+    private static final String ENABLED = """
+            SELECT a.api_key_id, a.account_id, a.generation, a.permissions
+            FROM api_keys a LEFT JOIN accounts USING (account_id)
+            WHERE a.enabled AND coalesce(a.owner = 'CUSTOMER', coalesce(master_account, account_id) >= %d)
+            """.formatted(ReservedAccounts.FIRST_PERSON);
+    private static final String UNLISTED = ENABLED + """
               AND NOT EXISTS (SELECT FROM people.market_key k WHERE k.key_id = a.api_key_id
                 AND (k.generation > a.generation OR k.generation = a.generation AND k.ended_at IS NULL))""";
     private static final String END_REVOKED = """
@@ -25,22 +30,32 @@ public record CustomerKeys(Connection connection) {
     /** An API key or a session in the cluster's state. */
     public record Key(long id, long account, long generation, int permissions) {}
 
-    /** Whether a change of a key was its owner's, and not an operator's. */
+    /** Whether a changed key is a customer's own, and not one that an operator has created. */
     public static boolean isOwners(final RecordedChange key) {
-        return Math.abs(key.number("generation") - key.time().getEpochSecond()) < GENERATION_TOLERANCE_S;
+        if (!key.text("owner").isEmpty()) {
+            return key.text("owner").equals(KeyOwner.CUSTOMER.name());
+        }
+        final long master = key.number("firm") == 0 ? key.account() : key.number("firm");
+        return master >= ReservedAccounts.FIRST_PERSON;
+    }
+
+    /** Returns all sessions and API keys of customers that are not revoked. */
+    public List<Key> enabled() throws SQLException {
+        return list(ENABLED);
     }
 
     /** Returns the keys that work, but that their owners can neither see nor revoke. */
     public List<Key> unlisted() throws SQLException {
-        return Sql.list(
-                connection,
-                UNLISTED,
-                row -> new Key(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)),
-                GENERATION_TOLERANCE_S);
+        return list(UNLISTED);
     }
 
     /** Ends the sessions and keys that the cluster has revoked. The accounts service would still accept a session. */
     public void endRevoked() throws SQLException {
         Sql.change(connection, END_REVOKED);
+    }
+
+    private List<Key> list(final String query) throws SQLException {
+        return Sql.list(
+                connection, query, row -> new Key(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)));
     }
 }
