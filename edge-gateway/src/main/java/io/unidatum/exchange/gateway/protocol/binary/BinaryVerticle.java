@@ -254,6 +254,9 @@ public final class BinaryVerticle extends VerticleBase {
         socket.exceptionHandler(ex -> LOGGER.debug("event=binary_error reason={}", ex.toString()));
         socket.closeHandler(done -> onClosed(session));
         socket.handler(bytes -> {
+            if (session.state() == BinarySession.State.ACTIVE) {
+                endIfKeyChanged(session);
+            }
             session.onBytes(bytes, (buffer, offset, length) -> onMessage(session, buffer, offset, length));
             // Behind a proxy, the client's address arrives with the first bytes.
             if (session.state() == BinarySession.State.CONNECTED
@@ -364,13 +367,19 @@ public final class BinaryVerticle extends VerticleBase {
         // After a pause of the gateway, this tick runs before the input that has waited is read, cancels included.
         if (pauses.polledSinceNs() - session.lastReadNs > ProtocolLimits.SILENT_INTERVALS * intervalNs) {
             session.end(LogoutReason.HEARTBEAT_TIMEOUT, "silent for three heartbeat intervals");
-        } else if (!keys.isUnchanged(session.caller)) {
-            session.end(LogoutReason.KEY_CHANGED, "the API key was changed: log on again");
-        } else if (nowNs - session.nextHeartbeatNs >= 0 || isStale != session.isStale) {
+        } else if (!endIfKeyChanged(session) && (nowNs - session.nextHeartbeatNs >= 0 || isStale != session.isStale)) {
             session.isStale = isStale;
             session.nextHeartbeatNs = nowNs + intervalNs;
             session.sendEncoded(messages.heartbeat(sender.clusterTimeNs(), streams.sentThrough(session), isStale));
         }
+    }
+
+    private boolean endIfKeyChanged(final BinarySession session) {
+        if (keys.isUnchanged(session.caller)) {
+            return false;
+        }
+        session.end(LogoutReason.KEY_CHANGED, "the API key was changed: log on again");
+        return true;
     }
 
     private static boolean isCurrent(final ReadModel readModel) {

@@ -118,7 +118,9 @@ final class Callbacks implements Application {
         if (isPersistent) {
             requireStorable(message.toRawString());
         }
-        if (!session.store().requests().isSettled(Headers.number(message))
+        // The engine passes messages on until the client answers the Logout, which the session's next tick sends.
+        if (session.hasUnchangedKey()
+                && !session.store().requests().isSettled(Headers.number(message))
                 && !session.input().rejectIfTooFast(message)) {
             service.onMessage(session, message);
         }

@@ -165,8 +165,12 @@ final class FixSession implements FixClient {
         }
     }
 
+    boolean hasUnchangedKey() {
+        return port.keys().isUnchanged(caller());
+    }
+
     void onTick() {
-        if (!port.keys().isUnchanged(caller())) {
+        if (!hasUnchangedKey()) {
             leave("the API key was changed: log on again");
             return;
         }
@@ -203,7 +207,7 @@ final class FixSession implements FixClient {
      * count, so the next logon asks for it again.
      */
     void executeOutOfSequence(final Message cancel) {
-        if (!port.keys().isUnchanged(caller())) {
+        if (!hasUnchangedKey()) {
             return;
         }
         try {

@@ -79,7 +79,7 @@ public final class ApiClients {
         for (final ApiClient client : List.copyOf(clients)) {
             if (isCutOff && !client.subscriptions().isEmpty()) {
                 client.socket().close(ClientSocket.TRY_AGAIN_LATER, "NO_LEADER");
-            } else if (client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged)) {
+            } else if (hasUnchangedKeys(client)) {
                 client.socket().ping();
             } else {
                 client.socket().close(ClientSocket.TRY_AGAIN_LATER, "KEY_CHANGED");
@@ -336,7 +336,9 @@ public final class ApiClients {
     private void onEvents(final List<UserEvents.Event> happened) {
         for (final UserEvents.Event event : happened) {
             for (final ApiClient client : List.copyOf(listeners.getOrDefault(event.account(), Set.of()))) {
-                if (event.message() != null) {
+                if (!hasUnchangedKeys(client)) {
+                    client.socket().close(ClientSocket.TRY_AGAIN_LATER, "KEY_CHANGED");
+                } else if (event.message() != null) {
                     client.onEvent(event.account(), event.message());
                 } else {
                     // Events may have been skipped. Disconnect, so that the client reloads its state.
@@ -344,5 +346,9 @@ public final class ApiClients {
                 }
             }
         }
+    }
+
+    private boolean hasUnchangedKeys(final ApiClient client) {
+        return client.subscriptions().values().stream().allMatch(core.authenticator()::isUnchanged);
     }
 }
