@@ -644,7 +644,7 @@ paths:
         default: {$ref: "#/components/responses/Error"}
   /api/v1/account/sub-accounts/{id}/limits:
     put:
-      summary: Replace a sub-account's risk limits
+      summary: Change a sub-account's risk limits
       operationId: setSubAccountLimits
       tags: [Account]
       parameters: [{$ref: "#/components/parameters/id"}, {$ref: "#/components/parameters/idempotencyKey"}]
@@ -2122,7 +2122,7 @@ components:
         name: {type: string, maxLength: 64, description: At most 64 bytes in UTF-8; unique in your firm}
     NewLimits:
       type: object
-      description: A limit that is left out is lifted
+      description: A limit that is left out keeps its value, and 0 lifts it. A symbol whose limits are all lifted has those of the account
       properties:
         symbol: {type: string, description: "By default, all symbols without limits of their own"}
         max_order_quantity: {allOf: [{$ref: "#/components/schemas/Amount"}], description: "Maximum quantity of one order, in the base asset"}

@@ -35,12 +35,17 @@ export function showSubAccount(page, sub, changed) {
 }
 
 function limitsForm(sub, symbols, save) {
+  const shown = {};
   const show = (symbol) => {
     const limits = sub.limits.by_symbol.find((each) => each.symbol === symbol) ?? sub.limits;
-    Object.keys(LIMITS).forEach((name) => (element.elements[name].value = editable(limits[name] ?? '')));
+    Object.keys(LIMITS).forEach((name) => (element.elements[name].value = shown[name] = editable(limits[name] ?? '')));
   };
-  const send = ({ 'limits-market': symbol, ...typed }) => save({ ...symbol && { symbol },
-    ...Object.fromEntries(Object.entries(typed).filter(([, value]) => value.trim()).map(([name, value]) => [name, text(read(value))])) });
+  // A limit that is left out keeps its value, even if somebody else has changed it since it was shown.
+  const send = async ({ 'limits-market': symbol, ...typed }) => {
+    const changed = Object.entries(typed).filter(([name, value]) => value !== shown[name]);
+    await save({ ...symbol && { symbol }, ...Object.fromEntries(changed.map(([name, value]) => [name, value.trim() ? text(read(value)) : '0'])) });
+    Object.assign(shown, typed);
+  };
   const element = form(t`Save`, send, h('p', { class: 'hint' }, t`Empty means no limit. A market’s own limits replace those for all markets.`),
     list('limits-market', t`Market`, { '': t`All markets`, ...Object.fromEntries(symbols.map((symbol) => [symbol, symbol])) }, '', show),
     ...Object.entries(LIMITS).map(([name, label]) => field(name, label, { required: false, inputmode: 'decimal', autocomplete: 'off' })));

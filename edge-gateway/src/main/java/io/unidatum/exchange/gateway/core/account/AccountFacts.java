@@ -20,6 +20,7 @@ import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.view.AssetNetworks;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.Position;
 import io.unidatum.exchange.protocol.SpendingLimit;
@@ -213,6 +214,13 @@ public final class AccountFacts {
     /** Renders a withdrawal as JSON, or returns null if it is not in the read model. */
     public ObjectNode withdrawal(final long withdrawalId, final AssetNetworks networks) {
         return FundFacts.withdrawal(view, account().withdrawal(withdrawalId), networks);
+    }
+
+    /** Returns the limits that a change must repeat in order to keep them, which only an older cluster needs. */
+    public Optional<LimitsView> limitsToRepeat(final int instrumentId) {
+        return view.encodingVersion() < EncodingVersions.SAFEGUARDS
+                ? Optional.of(account().limits(instrumentId))
+                : Optional.empty();
     }
 
     /** Renders the account's risk limits as JSON. Limits that are not set are null. */

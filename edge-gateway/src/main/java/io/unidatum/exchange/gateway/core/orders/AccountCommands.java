@@ -185,7 +185,7 @@ public final class AccountCommands {
     }
 
     /**
-     * Replaces a sub-account's limits. The caller must have verified that the origin is its master; this is not checked
+     * Changes a sub-account's limits. The caller must have verified that the origin is its master; this is not checked
      * again.
      */
     public CompletableFuture<Receipt> limits(

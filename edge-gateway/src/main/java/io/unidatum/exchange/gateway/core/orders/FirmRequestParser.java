@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetAccountLimitsEncoder;
 
 /**
  * Parses requests for sub-accounts, limits and transfers. Invalid input fails with a code such as MISSING_FIELD or
@@ -21,8 +22,25 @@ public final class FirmRequestParser {
     /** A transfer request. The asset is in upper case, and the amount in units of 10<sup>-8</sup>. */
     public record Transfer(long from, long to, String asset, long amount) {}
 
-    /** Risk limits for one instrument, or the account's defaults if the id is 0. */
-    public record Limits(int instrumentId, LimitsView limits) {}
+    /** A change of the risk limits in one instrument, or of the account's defaults if the id is 0. */
+    public record Limits(int instrumentId, LimitsView limits) {
+        /** Marks a limit that the request leaves out, and that the cluster keeps. */
+        private static final long OMITTED = SetAccountLimitsEncoder.maxPositionNullValue();
+
+        /** Returns this change with the present values in place of the omitted ones. */
+        public Limits completedBy(final LimitsView present) {
+            return new Limits(
+                    instrumentId,
+                    new LimitsView(
+                            orPresent(limits.maxOrderQuantity(), present.maxOrderQuantity()),
+                            orPresent(limits.maxOrderNotional(), present.maxOrderNotional()),
+                            orPresent(limits.maxPosition(), present.maxPosition())));
+        }
+
+        private static long orPresent(final long given, final long present) {
+            return given == OMITTED ? present : given;
+        }
+    }
 
     public static String name(final ObjectNode json) {
         BodyFields.SUB_ACCOUNT.rejectUnknown(json);
@@ -38,9 +56,13 @@ public final class FirmRequestParser {
         return new Limits(
                 instruments.idOrAll(Fields.text(json, "symbol")),
                 new LimitsView(
-                        Fields.amount(json, "max_order_quantity", "INVALID_FIELD"),
-                        Fields.amount(json, "max_order_notional", "INVALID_FIELD"),
-                        Fields.amount(json, "max_position", "INVALID_FIELD")));
+                        limit(json, "max_order_quantity"),
+                        limit(json, "max_order_notional"),
+                        limit(json, "max_position")));
+    }
+
+    private static long limit(final ObjectNode json, final String field) {
+        return json.has(field) ? Fields.amount(json, field, "INVALID_FIELD") : Limits.OMITTED;
     }
 
     public static Transfer transfer(final ObjectNode json) {

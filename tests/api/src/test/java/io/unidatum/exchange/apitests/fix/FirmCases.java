@@ -174,6 +174,13 @@ abstract class FirmCases {
                 "PUT",
                 SUBS + "/{id}/limits",
                 master.put(SUBS + "/" + desk + "/limits", json("{'max_order_quantity':2}")));
+        master.put(SUBS + "/" + desk + "/limits", json("{'max_position':1}"));
+        assertThat(master.put(SUBS + "/" + desk + "/limits", json("{'max_position':0}"))
+                        .json()
+                        .at("/limits/max_order_quantity")
+                        .asText())
+                .as("a limit that is left out stays")
+                .isEqualTo("2");
         master.post(ORDERS, order("ETH/USD", "buy", "3", "10", ""));
         master.post(ORDERS, order("ETH/USD", "sell", "1", "20", ""));
 
