@@ -923,11 +923,14 @@ CREATE TABLE api_keys (
   enabled boolean NOT NULL,
   sequence bigint NOT NULL,
   updated_at timestamp with time zone NOT NULL,
-  PRIMARY KEY (api_key_id)
+  owner text,
+  PRIMARY KEY (api_key_id),
+  CHECK (owner = ANY (ARRAY['OPERATOR'::text, 'CUSTOMER'::text]))
 );
 COMMENT ON TABLE api_keys IS 'API keys; their secrets are nowhere in the exchange''s records';
 COMMENT ON COLUMN api_keys.generation IS 'Counts up when the secret is rolled';
 COMMENT ON COLUMN api_keys.permissions IS 'SBE ApiPermissions bits: 1 read, 2 trade, 4 withdraw';
+COMMENT ON COLUMN api_keys.owner IS 'Who has created the key. Null if that is not recorded, which is possible only below encoding version 14';
 
 CREATE TABLE archive_files (
   period_id integer NOT NULL,

@@ -72,7 +72,7 @@ function access(account, sought) {
   return [
     seesCustomers() && section('Sessions', lists(account, 'sessions', ({ sessions }) => table('Sessions', ['Browser', 'Key', 'Since', 'Ends', ''],
       sessions.filter((row) => row.is_session).map((row) => [row.label || 'unknown', row.id, timeOf(row.since), timeOf(row.expires), disable('End', row.id, row.account)])))),
-    section(['Keys', button(offer('New API key', 'api-key', { ACCOUNT: account }, { only: ['--read-only', '--withdraw', '--spend'] }))], hint('API keys, and the key of each session.'),
+    section(['Keys', button(offer('New API key', 'api-key', { ACCOUNT: account }, { only: ['--trade', '--read-only', '--withdraw', '--no-withdraw', '--spend'] }))], hint('API keys, and the key of each session.'),
       now(account, ({ keys }) => table('Keys', ['Key', 'May', 'Only from', ''], keys.map((row) => [
         marked(row.id, sought), ['read', row.trade && 'trade', row.withdraw && 'withdraw'].filter(Boolean).join(', '), row.networks, disable('Disable', row.id)])))),
   ];

@@ -142,6 +142,7 @@
             <validValue name="ASSET_IN_USE" sinceVersion="10" description="The scale cannot change while any account has some of the asset or an order for it, or once it has traded">417</validValue>
             <validValue name="ACCOUNT_IN_USE" sinceVersion="10" description="The firm has open orders or withdrawals">418</validValue>
             <validValue name="ACCOUNT_NOT_CLOSED" sinceVersion="10" description="This is possible only for a closed account">419</validValue>
+            <validValue name="API_KEY_REVOKED" sinceVersion="11" description="The key is revoked, or has a later generation">420</validValue>
             <!-- 500 to 599: the exchange has no room for more of something. Not remembered. The binary port reports these
                  as a session-level reject, which older clients can decode. -->
             <validValue name="ORDER_CAPACITY" sinceVersion="8">500</validValue>
@@ -423,7 +424,10 @@
         <field name="withdrawalId" id="2" type="uint64"/>
     </sbe:message>
 
-    <!-- 30 to 59: administration; role operator unless stated -->
+    <!-- 30 to 59: administration; role operator unless stated.
+         From encoding version 14 on, a field of these commands keeps its present value if it has its type's null value:
+         SetAccount, SetAccountLimits, SetInstrumentRules, SetWithdrawalRules, SetRetention, SetListing, SetAsset, and the period of
+         SetSpendingLimit. The null value of a display name is the single byte 127. -->
     <sbe:message name="CreateAsset" id="30">
         <field name="header" id="1" type="commandHeader"/>
         <field name="assetId" id="2" type="uint16" description="1 to 65534"/>
@@ -479,7 +483,9 @@
         <field name="takerRate" id="4" type="int32" description="Parts per million, 0 to 100000"/>
     </sbe:message>
     <sbe:message name="SetApiKey" id="36" description="Creates or changes an API key of header.account. The secret is not
-        here: gateways derive it from the key's id and generation under a master secret that they hold.">
+        here: gateways derive it from the key's id and generation under a master secret that they hold. From
+        encoding version 14 on, a generation never decreases and a revoked key stays revoked. Only the accounts service may use
+        its id again, with a higher generation.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="apiKeyId" id="2" type="uint64" description="Not 0; chosen at random by the operator's tool"/>
         <field name="generation" id="3" type="uint32" description="Counts up when the secret is rolled"/>
@@ -487,6 +493,8 @@
         <field name="enabled" id="5" type="BooleanType"/>
         <field name="expireTime" id="6" type="int64" sinceVersion="4" description="Time (ns) from which on it is not accepted; 0: never"/>
         <field name="networks" id="7" type="networkList" sinceVersion="4" description="Where it is accepted from; gateways read it"/>
+        <field name="keptPermissions" id="8" type="ApiPermissions" sinceVersion="11" description="An existing key keeps these as
+            they are, whatever `permissions` says"/>
     </sbe:message>
     <sbe:message name="SetPrincipal" id="37" description="Gives a public key its role, or takes it away">
         <field name="header" id="1" type="commandHeader"/>

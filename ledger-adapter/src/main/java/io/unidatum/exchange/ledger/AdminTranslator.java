@@ -180,7 +180,8 @@ final class AdminTranslator {
     static void onApiKey(
             final JournalBatch batch, final long sequence, final long time, final ApiKeyChangedDecoder event) {
         final boolean enabled = event.enabled() == BooleanType.TRUE;
-        final String owner = event.owner() == KeyOwner.NULL_VAL ? null : event.owner().name();
+        final String owner =
+                event.owner() == KeyOwner.NULL_VAL ? null : event.owner().name();
         batch.reference.add(
                 API_KEY,
                 event.apiKeyId(),

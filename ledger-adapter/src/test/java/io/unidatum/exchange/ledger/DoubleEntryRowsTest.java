@@ -88,7 +88,9 @@ class DoubleEntryRowsTest {
                 "1001|1|0|50|28|2023-11-14 22:13:20.128456+00|2023-11-14 22:13:20.138456+00",
                 "1002|1|0|0|9|2023-11-14 22:13:20.128456+00|2023-11-14 22:13:20.128456+00");
         assertRows(
-                "api_keys", "api_key_id, account_id, generation, permissions, enabled, sequence, owner", "-5|1001|2|3|f|29|CUSTOMER");
+                "api_keys",
+                "api_key_id, account_id, generation, permissions, enabled, sequence, owner",
+                "-5|1001|2|3|f|29|CUSTOMER");
         assertRows(
                 "principals",
                 "encode(substring(public_key from 1 for 2), 'hex'), length(public_key), role, enabled, sequence",

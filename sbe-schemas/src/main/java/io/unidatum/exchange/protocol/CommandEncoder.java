@@ -358,8 +358,15 @@ public final class CommandEncoder {
         return begin(new SetMarketFeesEncoder());
     }
 
+    /** Begins the short form, which ends before {@code keptPermissions}. */
     public SetApiKeyEncoder setApiKey() {
-        return begin(new SetApiKeyEncoder());
+        return beginShort(new SetApiKeyEncoder(), SetApiKeyEncoder.keptPermissionsEncodingOffset());
+    }
+
+    /** Begins the long form, whose last field the cluster ignores before {@link EncodingVersions#SAFEGUARDS}. */
+    public SetApiKeyEncoder setApiKeyWithKeptPermissions() {
+        return begin(
+                new SetApiKeyEncoder(), SetApiKeyEncoder.BLOCK_LENGTH, SetApiKeyEncoder.keptPermissionsSinceVersion());
     }
 
     public SetSpendingLimitEncoder setSpendingLimit() {

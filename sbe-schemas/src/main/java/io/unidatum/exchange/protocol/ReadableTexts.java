@@ -14,6 +14,9 @@ public final class ReadableTexts {
     /** Maximum length of a label or a display name, in bytes of UTF-8. */
     public static final int MAX_LABEL_LENGTH = DepositEncoder.labelLength();
 
+    /** The null value of a text field in a command that changes a setting. It is not a valid text. */
+    public static final String OMITTED = "\177";
+
     private ReadableTexts() {}
 
     /** Whether a text is empty, or is printable and takes at most so many bytes in UTF-8. */

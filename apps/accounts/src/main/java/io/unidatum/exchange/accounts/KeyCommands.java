@@ -180,7 +180,15 @@ final class KeyCommands {
         return refusal.code().equals(RejectReason.API_KEY_CAPACITY.name());
     }
 
+    /** Whether a request failed because the cluster has already had a key with this id and generation. */
+    static boolean isRevokedAlready(final RequestRefusal refusal) {
+        return refusal.code().equals(RejectReason.API_KEY_REVOKED.name());
+    }
+
     private static void require(final RejectReason reason) {
+        if (reason == RejectReason.API_KEY_REVOKED) {
+            throw new RequestRefusal(409, reason.name(), "the new key has been revoked meanwhile: try again");
+        }
         if (RejectMemory.isCapacity(reason)) {
             final String what =
                     switch (reason) {

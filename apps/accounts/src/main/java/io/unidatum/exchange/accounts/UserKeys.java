@@ -163,8 +163,24 @@ final class UserKeys {
         new AttemptLimiter(database).take("keys " + person.id(), MAX_NEW_KEYS, LIMIT_WINDOW);
     }
 
-    /** Creates a key in the database first, so that every key in the cluster can be listed and revoked. */
+    /**
+     * Creates a key, with a free id if there is one. The cluster may know a later generation of that id, after a
+     * restore of the database or an operator's change. It then refuses the key, which gets a new id instead.
+     */
     private KeyTerms create(final Person person, final KeyRequest request, final String stopToken) {
+        try {
+            return create(person, request, stopToken, true);
+        } catch (final RequestRefusal ex) {
+            if (!KeyCommands.isRevokedAlready(ex)) {
+                throw ex;
+            }
+            return create(person, request, stopToken, false);
+        }
+    }
+
+    /** Creates a key in the database first, so that every key in the cluster can be listed and revoked. */
+    private KeyTerms create(
+            final Person person, final KeyRequest request, final String stopToken, final boolean reusesId) {
         final KeyTerms key = database.run(connection -> {
             // Lock the user's row, so that concurrent requests cannot exceed the key limit.
             Sql.change(connection, "UPDATE person SET email = email WHERE person_id = ?", person.id());
@@ -178,12 +194,14 @@ final class UserKeys {
                 throw new RequestRefusal(
                         409, "TOO_MANY_KEYS", "this account has " + MAX_KEYS + " API keys: revoke some first");
             }
-            final long[] free = Sql.find(
-                    connection,
-                    FREE,
-                    row -> new long[] {row.getLong(1), row.getLong(2)},
-                    person.id(),
-                    request.account());
+            final long[] free = reusesId
+                    ? Sql.find(
+                            connection,
+                            FREE,
+                            row -> new long[] {row.getLong(1), row.getLong(2)},
+                            person.id(),
+                            request.account())
+                    : null;
             final long now = Instant.now().getEpochSecond();
             final KeyTerms terms = new KeyTerms(
                     free == null ? random.nextLong(1, Long.MAX_VALUE) : free[0],
@@ -206,6 +224,11 @@ final class UserKeys {
                 database.change("DELETE FROM market_key WHERE key_id = ?", key.id());
             } else {
                 revoke(key);
+            }
+            if (KeyCommands.isRevokedAlready(ex)) {
+                // The id would be refused again, and its row holds the token that the next attempt needs.
+                database.change(
+                        "DELETE FROM market_key WHERE key_id = ? AND generation = ?", key.id(), key.generation());
             }
             throw ex;
         }

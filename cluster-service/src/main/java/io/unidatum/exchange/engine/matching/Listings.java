@@ -117,6 +117,12 @@ public final class Listings {
         generalHalt.setOrDefer(instrument, firstStatus(auctionNs), auctionNs, reason, byCommand);
     }
 
+    /** Returns the time at which an announced instrument opens; 0 if it has none. */
+    public long openTime(final Instrument instrument) {
+        final long time = state.deadlines.instruments.time(instrument);
+        return instrument.lifecycle.listing() == ListingState.ANNOUNCED && time != Deadlines.NEVER ? time : 0;
+    }
+
     private static InstrumentStatus firstStatus(final long auctionNs) {
         return auctionNs == 0 ? InstrumentStatus.OPEN : InstrumentStatus.AUCTION;
     }

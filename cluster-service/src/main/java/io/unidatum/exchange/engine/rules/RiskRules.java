@@ -150,6 +150,12 @@ public final class RiskRules {
     }
 
     /** Returns an account's limits in an instrument, falling back to its defaults; null if there are none. */
+    /** Returns an account's limits in an instrument, or its default limits if that is null. The result is not null. */
+    public RiskLimits inForce(final int account, final Instrument instrument) {
+        final RiskLimits limits = instrument == null ? details.limits(account) : limits(account, instrument);
+        return limits == null ? new RiskLimits(0, 0, 0) : limits;
+    }
+
     private RiskLimits limits(final int account, final Instrument instrument) {
         final AccountPosition position = state.positions.get(account, instrument);
         return position == null || position.limits() == null ? details.limits(account) : position.limits();

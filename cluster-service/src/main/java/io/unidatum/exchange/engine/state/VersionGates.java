@@ -421,4 +421,14 @@ public abstract class VersionGates {
     public final boolean recordsKeyOwners() {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
+
+    /** Whether a revoked API key, and a secret that has been replaced, can never work again. */
+    public final boolean hasFinalRevocations() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
+    /** Whether a command that changes settings may omit some, which then keep their values. */
+    public final boolean keepsOmittedSettings() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
 }

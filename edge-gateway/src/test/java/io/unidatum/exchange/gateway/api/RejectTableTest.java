@@ -32,6 +32,7 @@ class RejectTableTest {
             RejectReason.INVALID_ASSET_UNITS,
             RejectReason.ASSET_IN_USE,
             RejectReason.ACCOUNT_NOT_CLOSED,
+            RejectReason.API_KEY_REVOKED,
             RejectReason.ACCOUNT_IN_USE);
 
     @Test

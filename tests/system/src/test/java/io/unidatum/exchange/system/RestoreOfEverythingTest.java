@@ -63,7 +63,7 @@ class RestoreOfEverythingTest {
     /** The operator's changes after the backup, apart from those of funds. */
     private static final List<String> SETTINGS = List.of(
             "create-account 1300 --fee-tier 0",
-            "api-key 1300 --id 77 --spend EUR=5/week",
+            "api-key 1300 --id 77 --create --spend EUR=5/week",
             "set-account 1006 --max-open-orders 9",
             "account-limits 1006 --instrument DEC/USD --max-position 5000",
             "create-asset 7 LTC --display-name Litecoin --decimals 4",

@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.MassCancellation;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -15,17 +16,19 @@ import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 
-/** Handles SetAccount, which sets an account's status, fee tier and order limits together. */
+/** Handles SetAccount, which changes an account's status, fee tier and order limits. */
 public final class SetAccountHandler implements CommandHandler {
     private final SetAccountDecoder decoder = new SetAccountDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final AccountEvents events;
     private final MassCancellation cancellation;
 
     public SetAccountHandler(
             final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.events = events;
         this.cancellation = cancellation;
     }
@@ -37,7 +40,18 @@ public final class SetAccountHandler implements CommandHandler {
         if (account == NO_ACCOUNT) {
             return AccountRegistry.nonCustomerReason(command.account());
         }
-        final AccountStatus status = decoder.status();
+        final AccountStatus status =
+                omitted.orPresent(decoder.status(), AccountStatus.NULL_VAL, state.accounts.status(account));
+        final int feeTier = omitted.orPresent(
+                decoder.feeTier(), SetAccountDecoder.feeTierNullValue(), state.accounts.feeTier(account));
+        final long maxOpenOrders = omitted.orPresent(
+                decoder.maxOpenOrders(),
+                SetAccountDecoder.maxOpenOrdersNullValue(),
+                state.accounts.maxOpenOrders(account));
+        final long maxOrdersPerSecond = omitted.orPresent(
+                decoder.maxOrdersPerSecond(),
+                SetAccountDecoder.maxOrdersPerSecondNullValue(),
+                state.accounts.maxOrdersPerSecond(account));
         final boolean staysClosed = status == AccountStatus.CLOSED && state.hasClosedAccounts();
         if (status != AccountStatus.ACTIVE && status != AccountStatus.BLOCKED && !staysClosed) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
@@ -45,14 +59,13 @@ public final class SetAccountHandler implements CommandHandler {
         if (staysClosed && !state.accounts.isClosed(account)) {
             return RejectReason.ACCOUNT_NOT_CLOSED;
         }
-        if (!state.fees.exists(decoder.feeTier())) {
+        if (!state.fees.exists(feeTier)) {
             return RejectReason.UNKNOWN_FEE_TIER;
         }
-        if (state.accounts.isSubAccount(account) && decoder.feeTier() != 0) {
+        if (state.accounts.isSubAccount(account) && feeTier != 0) {
             return RejectReason.MASTER_ACCOUNT_ONLY;
         }
-        if (decoder.maxOpenOrders() > EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT
-                || decoder.maxOrdersPerSecond() > Integer.MAX_VALUE) {
+        if (maxOpenOrders > EngineLimits.MAX_OPEN_ORDERS_PER_ACCOUNT || maxOrdersPerSecond > Integer.MAX_VALUE) {
             return RejectReason.INVALID_LIMIT;
         }
         reasonText.read(decoder.buffer(), decoder.offset() + SetAccountDecoder.reasonEncodingOffset());
@@ -60,13 +73,13 @@ public final class SetAccountHandler implements CommandHandler {
             return RejectReason.INVALID_NAME;
         }
         state.accounts.status(account, status);
-        state.accounts.feeTier(account, decoder.feeTier());
-        state.accounts.maxOpenOrders(account, (int) decoder.maxOpenOrders());
-        state.accounts.maxOrdersPerSecond(account, (int) decoder.maxOrdersPerSecond());
+        state.accounts.feeTier(account, feeTier);
+        state.accounts.maxOpenOrders(account, (int) maxOpenOrders);
+        state.accounts.maxOrdersPerSecond(account, (int) maxOrdersPerSecond);
         events.accountChanged(account, reasonText);
-        if (status == AccountStatus.ACTIVE) {
+        if (decoder.status() == AccountStatus.ACTIVE) {
             reopenSubAccounts(account);
-        } else if (status == AccountStatus.BLOCKED && state.cancelsOrdersOfBlockedAccounts()) {
+        } else if (decoder.status() == AccountStatus.BLOCKED && state.cancelsOrdersOfBlockedAccounts()) {
             cancellation.cancelBlocked(account);
         }
         return RejectReason.NONE;

@@ -6,6 +6,7 @@ import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.ProtectionEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -21,11 +22,13 @@ public final class SetAccountLimitsHandler implements CommandHandler {
     private final SetAccountLimitsDecoder decoder = new SetAccountLimitsDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final RiskRules rules;
     private final ProtectionEvents events;
 
     public SetAccountLimitsHandler(final ExchangeState state, final ProtectionEvents events) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.rules = new RiskRules(state);
         this.events = events;
     }
@@ -47,15 +50,25 @@ public final class SetAccountLimitsHandler implements CommandHandler {
         if (instrument == null && decoder.instrumentId() != 0) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        if (decoder.maxOrderQuantity() < 0 || decoder.maxOrderNotional() < 0 || decoder.maxPosition() < 0) {
+        final RiskLimits present = rules.inForce(account, instrument);
+        final long quantity = omitted.orPresent(
+                decoder.maxOrderQuantity(),
+                SetAccountLimitsDecoder.maxOrderQuantityNullValue(),
+                present.maxOrderQuantity());
+        final long notional = omitted.orPresent(
+                decoder.maxOrderNotional(),
+                SetAccountLimitsDecoder.maxOrderNotionalNullValue(),
+                present.maxOrderNotional());
+        final long position = omitted.orPresent(
+                decoder.maxPosition(), SetAccountLimitsDecoder.maxPositionNullValue(), present.maxPosition());
+        if (quantity < 0 || notional < 0 || position < 0) {
             return RejectReason.INVALID_LIMIT;
         }
         reasonText.read(decoder.buffer(), decoder.offset() + SetAccountLimitsDecoder.reasonEncodingOffset());
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        final RiskLimits limits =
-                RiskLimits.of(decoder.maxOrderQuantity(), decoder.maxOrderNotional(), decoder.maxPosition());
+        final RiskLimits limits = RiskLimits.of(quantity, notional, position);
         final boolean needsRoom = instrument != null && limits != null && command.role() != Role.OPERATOR;
         final RejectReason room = needsRoom ? state.capacity.checkPosition(account, instrument) : RejectReason.NONE;
         if (room != RejectReason.NONE) {

@@ -50,7 +50,7 @@ public final class SetApiKeyHandler implements CommandHandler {
         if ((permissions & Permissions.WITHDRAW) != 0 && !state.hasWithdrawals()) {
             return RejectReason.UNSUPPORTED;
         }
-        final boolean hasTerms = command.blockLength() >= SetApiKeyDecoder.BLOCK_LENGTH;
+        final boolean hasTerms = command.blockLength() >= SetApiKeyDecoder.keptPermissionsEncodingOffset();
         final long expireTime = hasTerms ? decoder.expireTime() : 0;
         final FixedText networks = hasTerms
                 ? new FixedText().read(decoder.buffer(), decoder.offset() + SetApiKeyDecoder.networksEncodingOffset())
@@ -65,6 +65,10 @@ public final class SetApiKeyHandler implements CommandHandler {
         if (before != null && before.account() != state.accounts.id(account)) {
             return RejectReason.ALREADY_EXISTS;
         }
+        final boolean enables = enabled == BooleanType.TRUE;
+        if (enables && revives(before, command.role())) {
+            return RejectReason.API_KEY_REVOKED;
+        }
         final RejectReason room =
                 before == null ? state.capacity.checkOne(Resource.API_KEYS, account, command) : RejectReason.NONE;
         if (room != RejectReason.NONE) {
@@ -73,12 +77,12 @@ public final class SetApiKeyHandler implements CommandHandler {
         final ApiKeys.ApiKey key = new ApiKeys.ApiKey(
                 decoder.apiKeyId(),
                 state.accounts.id(account),
-                decoder.generation(),
-                permissions,
-                enabled == BooleanType.TRUE,
+                generationOf(before),
+                permissionsOf(before, command),
+                enables,
                 expireTime,
                 networks,
-                ownerOf(before, command.role(), enabled == BooleanType.TRUE));
+                ownerOf(before, command.role(), enables));
         state.apiKeys.set(account, key);
         events.apiKeyChanged(account, key);
         if (state.spendingLimits.countOf(key.id()) != 0
@@ -89,6 +93,36 @@ public final class SetApiKeyHandler implements CommandHandler {
             limits.lift(account, key.id());
         }
         return RejectReason.NONE;
+    }
+
+    /** Whether enabling a key would bring back a secret that has ended. The accounts service reuses revoked ids. */
+    private boolean revives(final ApiKeys.ApiKey before, final Role sender) {
+        if (before == null || !state.hasFinalRevocations()) {
+            return false;
+        }
+        if (before.enabled()) {
+            return decoder.generation() < before.generation();
+        }
+        return sender != Role.ACCOUNTS || decoder.generation() <= before.generation();
+    }
+
+    /** A revocation succeeds even if its sender knows only an earlier generation. */
+    private long generationOf(final ApiKeys.ApiKey before) {
+        return before != null && state.hasFinalRevocations()
+                ? Math.max(before.generation(), decoder.generation())
+                : decoder.generation();
+    }
+
+    private int permissionsOf(final ApiKeys.ApiKey before, final Command command) {
+        final int given = decoder.permissions().getRaw();
+        if (before == null
+                || !state.keepsOmittedSettings()
+                || !command.hasFieldsOf(
+                        SetApiKeyDecoder.keptPermissionsSinceVersion(), SetApiKeyDecoder.BLOCK_LENGTH)) {
+            return given;
+        }
+        final int kept = decoder.keptPermissions().getRaw();
+        return given & ~kept | before.permissions() & kept;
     }
 
     /** An operator's change keeps the owner. The accounts service enables only its own keys, but may revoke any. */

@@ -4,6 +4,7 @@ import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.ApiKeys;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
@@ -19,10 +20,12 @@ import io.unidatum.exchange.sbe.order.SetSpendingLimitDecoder;
 public final class SetSpendingLimitHandler implements CommandHandler {
     private final SetSpendingLimitDecoder decoder = new SetSpendingLimitDecoder();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final SpendingEvents events;
 
     public SetSpendingLimitHandler(final ExchangeState state, final SpendingEvents events) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.events = events;
     }
 
@@ -50,11 +53,12 @@ public final class SetSpendingLimitHandler implements CommandHandler {
     }
 
     private RejectReason set(final int account, final long apiKeyId, final Asset asset, final Command command) {
-        final SpendingPeriod period = decoder.period();
+        final KeySpendingLimit present = state.spendingLimits.find(apiKeyId, asset);
+        final SpendingPeriod period = omitted.orPresent(
+                decoder.period(), SpendingPeriod.NULL_VAL, present == null ? SpendingPeriod.DAY : present.period());
         if (period == SpendingPeriod.NULL_VAL || period == SpendingPeriod.SBE_UNKNOWN) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        final KeySpendingLimit present = state.spendingLimits.find(apiKeyId, asset);
         if (decoder.amount() < 0
                 || present == null && state.spendingLimits.countOf(apiKeyId) == SpendingLimit.MAX_PER_KEY) {
             return RejectReason.INVALID_LIMIT;

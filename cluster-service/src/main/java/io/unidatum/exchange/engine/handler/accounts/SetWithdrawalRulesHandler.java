@@ -4,6 +4,7 @@ import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -17,10 +18,12 @@ public final class SetWithdrawalRulesHandler implements CommandHandler {
     private final SetWithdrawalRulesDecoder decoder = new SetWithdrawalRulesDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final WithdrawalEvents events;
 
     public SetWithdrawalRulesHandler(final ExchangeState state, final WithdrawalEvents events) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.events = events;
     }
 
@@ -31,19 +34,25 @@ public final class SetWithdrawalRulesHandler implements CommandHandler {
         if (asset == null) {
             return RejectReason.UNKNOWN_ASSET;
         }
-        final BooleanType enabled = decoder.enabled();
+        final WithdrawalRules present = state.withdrawals.rules(asset);
+        final long fee = omitted.orPresent(decoder.fee(), SetWithdrawalRulesDecoder.feeNullValue(), present.fee());
+        final long minimum =
+                omitted.orPresent(decoder.minimum(), SetWithdrawalRulesDecoder.minimumNullValue(), present.minimum());
+        final long dailyLimit = omitted.orPresent(
+                decoder.dailyLimit(), SetWithdrawalRulesDecoder.dailyLimitNullValue(), present.dailyLimit());
+        final BooleanType enabled = omitted.orPresent(
+                decoder.enabled(), BooleanType.NULL_VAL, present.enabled() ? BooleanType.TRUE : BooleanType.FALSE);
         if (enabled != BooleanType.TRUE && enabled != BooleanType.FALSE) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        if (decoder.fee() < 0 || decoder.minimum() < 0 || decoder.dailyLimit() < 0) {
+        if (fee < 0 || minimum < 0 || dailyLimit < 0) {
             return RejectReason.INVALID_LIMIT;
         }
         reasonText.read(decoder.buffer(), decoder.offset() + SetWithdrawalRulesDecoder.reasonEncodingOffset());
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        final WithdrawalRules rules = new WithdrawalRules(
-                decoder.fee(), decoder.minimum(), decoder.dailyLimit(), enabled == BooleanType.TRUE);
+        final WithdrawalRules rules = new WithdrawalRules(fee, minimum, dailyLimit, enabled == BooleanType.TRUE);
         state.withdrawals.rules(asset, rules);
         events.rulesChanged(asset, rules, reasonText);
         return RejectReason.NONE;

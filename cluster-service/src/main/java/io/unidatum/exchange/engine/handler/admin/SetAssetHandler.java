@@ -6,23 +6,27 @@ import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.SelectedOrderIds;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.AssetDescription;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAssetDecoder;
 
-/** Handles SetAsset, which replaces an asset's description. Balances and open withdrawals are not affected. */
+/** Handles SetAsset, which changes an asset's description. Balances and open withdrawals are not affected. */
 public final class SetAssetHandler implements CommandHandler {
     private final SetAssetDecoder decoder = new SetAssetDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final AdminEvents events;
 
     public SetAssetHandler(final ExchangeState state, final AdminEvents events) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.events = events;
     }
 
@@ -34,11 +38,7 @@ public final class SetAssetHandler implements CommandHandler {
             return RejectReason.UNKNOWN_ASSET;
         }
         reasonText.read(decoder.buffer(), decoder.offset() + SetAssetDecoder.reasonEncodingOffset());
-        final String displayName = Utf8Field.read(
-                command.buffer(),
-                decoder.offset() + SetAssetDecoder.displayNameEncodingOffset(),
-                SetAssetDecoder.displayNameLength());
-        final AssetDescription description = new AssetDescription(displayName, decoder.scale(), decoder.decimals());
+        final AssetDescription description = changed(asset.description());
         final RejectReason reason = reasonText.isPrintable() ? description.check() : RejectReason.INVALID_NAME;
         if (reason != RejectReason.NONE) {
             return reason;
@@ -51,6 +51,21 @@ public final class SetAssetHandler implements CommandHandler {
             events.assetChanged(asset, reasonText);
         }
         return RejectReason.NONE;
+    }
+
+    private AssetDescription changed(final AssetDescription present) {
+        final boolean keepsName =
+                state.keepsOmittedSettings() && decoder.displayName().equals(ReadableTexts.OMITTED);
+        final String displayName = keepsName
+                ? present.displayName()
+                : Utf8Field.read(
+                        decoder.buffer(),
+                        decoder.offset() + SetAssetDecoder.displayNameEncodingOffset(),
+                        SetAssetDecoder.displayNameLength());
+        return new AssetDescription(
+                displayName,
+                omitted.orPresent(decoder.scale(), SetAssetDecoder.scaleNullValue(), present.scale()),
+                omitted.orPresent(decoder.decimals(), SetAssetDecoder.decimalsNullValue(), present.decimals()));
     }
 
     /** Whether another scale would change how many coins a balance, an order or a past price stands for. */

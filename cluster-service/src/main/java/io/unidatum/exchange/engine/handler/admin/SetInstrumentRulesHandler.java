@@ -6,6 +6,7 @@ import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.MarketEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -17,10 +18,12 @@ public final class SetInstrumentRulesHandler implements CommandHandler {
     private final SetInstrumentRulesDecoder decoder = new SetInstrumentRulesDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final MarketEvents events;
 
     public SetInstrumentRulesHandler(final ExchangeState state, final MarketEvents events) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.events = events;
     }
 
@@ -38,20 +41,35 @@ public final class SetInstrumentRulesHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        final int band = decoder.protectionBand();
-        final int collar = decoder.collar();
-        if (decoder.maxOrderQuantity() < instrument.lotSize()
+        final long maxQuantity = omitted.orPresent(
+                decoder.maxOrderQuantity(),
+                SetInstrumentRulesDecoder.maxOrderQuantityNullValue(),
+                instrument.maxOrderQuantity());
+        final int band = omitted.orPresent(
+                decoder.protectionBand(),
+                SetInstrumentRulesDecoder.protectionBandNullValue(),
+                instrument.protectionBand());
+        final int collar =
+                omitted.orPresent(decoder.collar(), SetInstrumentRulesDecoder.collarNullValue(), instrument.collar());
+        final long haltNs = omitted.orPresent(
+                decoder.haltDurationNs(),
+                SetInstrumentRulesDecoder.haltDurationNsNullValue(),
+                instrument.haltDurationNs());
+        final long auctionNs = omitted.orPresent(
+                decoder.auctionDurationNs(),
+                SetInstrumentRulesDecoder.auctionDurationNsNullValue(),
+                instrument.auctionDurationNs());
+        if (maxQuantity < instrument.lotSize()
                 || band < 1
                 || band >= Money.PARTS_PER_MILLION
                 || collar < 0
                 || collar >= Money.PARTS_PER_MILLION) {
             return RejectReason.INVALID_LIMIT;
         }
-        if (!isDuration(decoder.haltDurationNs()) || !isDuration(decoder.auctionDurationNs())) {
+        if (!isDuration(haltNs) || !isDuration(auctionNs)) {
             return RejectReason.INVALID_DURATION;
         }
-        instrument.rules(
-                decoder.maxOrderQuantity(), band, collar, decoder.haltDurationNs(), decoder.auctionDurationNs());
+        instrument.rules(maxQuantity, band, collar, haltNs, auctionNs);
         events.rulesChanged(instrument, reasonText);
         return RejectReason.NONE;
     }

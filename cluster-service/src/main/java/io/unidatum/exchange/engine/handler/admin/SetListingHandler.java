@@ -4,6 +4,7 @@ import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.Listings;
+import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.Outcome;
@@ -16,10 +17,12 @@ public final class SetListingHandler implements CommandHandler {
     private final SetListingDecoder decoder = new SetListingDecoder();
     private final FixedText reasonText = new FixedText();
     private final ExchangeState state;
+    private final OmittedSettings omitted;
     private final Listings listings;
 
     public SetListingHandler(final ExchangeState state, final Listings listings) {
         this.state = state;
+        this.omitted = new OmittedSettings(state);
         this.listings = listings;
     }
 
@@ -34,11 +37,18 @@ public final class SetListingHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
-        final ListingState listing = decoder.listing();
+        final ListingState listing =
+                omitted.orPresent(decoder.listing(), ListingState.NULL_VAL, instrument.lifecycle.listing());
+        final long openTime = omitted.orPresent(
+                decoder.openTime(), SetListingDecoder.openTimeNullValue(), listings.openTime(instrument));
+        final long auctionNs = omitted.orPresent(
+                decoder.openingAuctionNs(),
+                SetListingDecoder.openingAuctionNsNullValue(),
+                instrument.lifecycle.openingAuctionNs());
         if (listing == ListingState.ANNOUNCED && instrument.lifecycle.isListed()) {
             return RejectReason.ALREADY_LISTED;
         }
-        final RejectReason reason = listings.check(listing, decoder.openTime(), decoder.openingAuctionNs());
+        final RejectReason reason = listings.check(listing, openTime, auctionNs);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -48,9 +58,9 @@ public final class SetListingHandler implements CommandHandler {
             // The orders from before its delisting are still being cancelled.
             return RejectReason.OVERLOADED;
         } else if (listing == ListingState.ANNOUNCED) {
-            listings.announce(instrument, decoder.openTime(), decoder.openingAuctionNs(), reasonText);
+            listings.announce(instrument, openTime, auctionNs, reasonText);
         } else {
-            listings.open(instrument, decoder.openingAuctionNs(), reasonText);
+            listings.open(instrument, auctionNs, reasonText);
         }
         return RejectReason.NONE;
     }

@@ -96,7 +96,8 @@ record FirmEndpoints(Core core) {
         final CommandOrigin origin = request.origin(Access.TRADE);
         final long id = id(request);
         final FirmRequestParser.Limits limits = FirmRequestParser.limits(request.json(), core.instruments());
-        return asMaster(origin.caller(), 0, master -> managed(master, origin.caller(), id).limitsToRepeat(limits.instrumentId()))
+        return asMaster(origin.caller(), 0, master -> managed(master, origin.caller(), id)
+                        .limitsToRepeat(limits.instrumentId()))
                 .thenApply(present -> present.map(limits::completedBy).orElse(limits))
                 .thenCompose(change -> core.commands().limits(origin, id, change))
                 .thenCompose(receipt -> changed(id, 200, receipt));

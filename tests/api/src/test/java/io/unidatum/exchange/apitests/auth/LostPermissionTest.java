@@ -56,7 +56,8 @@ class LostPermissionTest {
     @Test
     void shouldRefuseTheNextOrderOverWebSocket() {
         try (WsClient socket = WsClient.connect(gateway.webSocketPort())) {
-            final String connection = socket.next("welcome").path("connection_id").asText();
+            final String connection =
+                    socket.next("welcome").path("connection_id").asText();
             final String time = Long.toString(System.currentTimeMillis());
             socket.send("{\"type\":\"auth\",\"api_key\":\"%d\",\"timestamp\":%s,\"signature\":\"%s\"}"
                     .formatted(key, time, RestClient.signature(key, 1, time, "AUTH", connection, null, null)));
@@ -104,8 +105,8 @@ class LostPermissionTest {
             makeReadOnly();
             socket.send("""
                     {"id":2,"method":"order.place","params":{"symbol":"DEC94USD","side":"BUY","type":"LIMIT",
-                    "timeInForce":"GTC","quantity":"1","price":"10","timestamp":%d}}"""
-                    .formatted(System.currentTimeMillis()));
+                    "timeInForce":"GTC","quantity":"1","price":"10",
+                    "timestamp":%d}}""".formatted(System.currentTimeMillis()));
 
             assertThat(socket.next().path("status").asInt()).isEqualTo(401);
         }

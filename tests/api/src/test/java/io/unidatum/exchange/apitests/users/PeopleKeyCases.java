@@ -55,6 +55,19 @@ abstract class PeopleKeyCases extends PeopleExchange {
     }
 
     @Test
+    void shouldTakeAnotherIdIfTheClusterKnowsALaterSecretOfTheFreeOne() {
+        final Person rex = signUp("rex.rotated@example.com");
+        final String key = rex.program("{\"label\":\"old\"}").key();
+        exchange.setApiKey(Long.parseLong(rex.account()), Long.parseLong(key), Integer.MAX_VALUE, false, true);
+        assertThat(rex.here().delete("/api/v1/people/keys/" + key).status()).isEqualTo(200);
+
+        final Program next = rex.program("{\"label\":\"new\"}");
+
+        assertThat(next.key()).isNotEqualTo(key);
+        await().until(() -> next.ask().status() == 200);
+    }
+
+    @Test
     void shouldAnnounceANewKeyAndDisableKeysWithThePassword() {
         final Person lea = signUp("lea@example.com");
         final RestClient.Response key = lea.here().post("/api/v1/people/keys", "{\"label\":\"x\",\"withdraw\":true}");

@@ -34,25 +34,28 @@ final class ModelAccounts {
     void onSetAccount(final ModelCommand command) {
         final SetAccountDecoder d = command.read(new SetAccountDecoder());
         final ModelAccount account = rules.customer(command.account);
-        final boolean known = d.status() == AccountStatus.ACTIVE
-                || d.status() == AccountStatus.BLOCKED
-                || d.status() == AccountStatus.CLOSED && state.encodingVersion >= 12;
+        final AccountStatus status = state.setting(d.status(), account.status());
+        final int tier = (int) state.setting(d.feeTier(), 255, account.feeTier);
+        final long openOrders = state.setting(d.maxOpenOrders(), 0xffffffffL, account.maxOpenOrders);
+        final long rate = state.setting(d.maxOrdersPerSecond(), 0xffffffffL, account.maxOrdersPerSecond);
+        final boolean known = status == AccountStatus.ACTIVE
+                || status == AccountStatus.BLOCKED
+                || status == AccountStatus.CLOSED && state.encodingVersion >= 12;
         Rejected.when(!known, RejectReason.UNKNOWN_ENUM_VALUE);
-        Rejected.when(d.status() == AccountStatus.CLOSED && !account.closed, RejectReason.ACCOUNT_NOT_CLOSED);
-        Rejected.when(!state.feeTiers.containsKey((int) d.feeTier()), RejectReason.UNKNOWN_FEE_TIER);
-        Rejected.when(account.master != account && d.feeTier() != 0, RejectReason.MASTER_ACCOUNT_ONLY);
-        Rejected.when(
-                d.maxOpenOrders() > 100_000 || d.maxOrdersPerSecond() > Integer.MAX_VALUE, RejectReason.INVALID_LIMIT);
+        Rejected.when(status == AccountStatus.CLOSED && !account.closed, RejectReason.ACCOUNT_NOT_CLOSED);
+        Rejected.when(!state.feeTiers.containsKey(tier), RejectReason.UNKNOWN_FEE_TIER);
+        Rejected.when(account.master != account && tier != 0, RejectReason.MASTER_ACCOUNT_ONLY);
+        Rejected.when(openOrders > 100_000 || rate > Integer.MAX_VALUE, RejectReason.INVALID_LIMIT);
         checkReason(command, SetAccountDecoder.reasonEncodingOffset());
 
-        account.feeTier = d.feeTier();
-        account.maxOpenOrders = d.maxOpenOrders();
-        account.maxOrdersPerSecond = d.maxOrdersPerSecond();
-        changeStatus(account, d.status(), d.reason());
+        account.feeTier = tier;
+        account.maxOpenOrders = openOrders;
+        account.maxOrdersPerSecond = rate;
+        changeStatus(account, status, d.reason());
         exchange.firms.subAccounts(account).stream()
-                .filter(sub -> sub.closed && !account.blocked)
+                .filter(sub -> sub.closed && d.status() == AccountStatus.ACTIVE)
                 .forEach(sub -> changeStatus(sub, AccountStatus.ACTIVE, d.reason()));
-        if (account.blocked && state.encodingVersion >= 14) {
+        if (d.status() != AccountStatus.NULL_VAL && account.blocked && state.encodingVersion >= 14) {
             exchange.cancels.onBlocked(account);
         }
     }
@@ -68,11 +71,13 @@ final class ModelAccounts {
         if (d.instrumentId() != 0) {
             rules.instrument(d.instrumentId());
         }
-        Rejected.when(
-                d.maxOrderQuantity() < 0 || d.maxOrderNotional() < 0 || d.maxPosition() < 0,
-                RejectReason.INVALID_LIMIT);
+        final ModelLimits present = account.ownLimits.getOrDefault(d.instrumentId(), account.limits);
+        final long quantity = state.setting(d.maxOrderQuantity(), Long.MIN_VALUE, present.quantity());
+        final long notional = state.setting(d.maxOrderNotional(), Long.MIN_VALUE, present.notional());
+        final long position = state.setting(d.maxPosition(), Long.MIN_VALUE, present.position());
+        Rejected.when(quantity < 0 || notional < 0 || position < 0, RejectReason.INVALID_LIMIT);
         checkReason(command, SetAccountLimitsDecoder.reasonEncodingOffset());
-        final ModelLimits limits = new ModelLimits(d.maxOrderQuantity(), d.maxOrderNotional(), d.maxPosition());
+        final ModelLimits limits = new ModelLimits(quantity, notional, position);
         if (d.instrumentId() == 0) {
             account.limits = limits;
         } else if (limits.equals(ModelLimits.NONE)) {

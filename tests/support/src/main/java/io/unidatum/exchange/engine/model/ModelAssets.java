@@ -32,14 +32,18 @@ final class ModelAssets {
         final SetAssetDecoder d = command.read(new SetAssetDecoder());
         Rejected.when(!state.assets.containsKey(d.assetId()), RejectReason.UNKNOWN_ASSET);
         Rejected.when(!command.isPrintable(SetAssetDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        final String displayName = command.readable(SetAssetDecoder.displayNameEncodingOffset(), 64);
+        final Description present = state.descriptions.get(d.assetId());
+        final long scale = state.setting(d.scale(), 0xffffffffL, present.scale);
+        final int decimals = (int) state.setting(d.decimals(), 255, present.decimals);
+        final String displayName =
+                state.encodingVersion >= 14 && d.displayName().equals("\177")
+                        ? present.displayName
+                        : command.readable(SetAssetDecoder.displayNameEncodingOffset(), 64);
         Rejected.when(
-                d.decimals() > 8 || !List.of(1L, 1_000L, 1_000_000L).contains(d.scale()),
-                RejectReason.INVALID_ASSET_UNITS);
+                decimals > 8 || !List.of(1L, 1_000L, 1_000_000L).contains(scale), RejectReason.INVALID_ASSET_UNITS);
         Rejected.when(
-                d.scale() != state.descriptions.get(d.assetId()).scale && isInUse(d.assetId()),
-                RejectReason.ASSET_IN_USE);
-        describe(d.assetId(), new Description(displayName, d.scale(), d.decimals()), d.reason());
+                scale != state.descriptions.get(d.assetId()).scale && isInUse(d.assetId()), RejectReason.ASSET_IN_USE);
+        describe(d.assetId(), new Description(displayName, scale, decimals), d.reason());
     }
 
     void checkScale(final int asset, final long scale) {

@@ -91,7 +91,11 @@ final class ModelCommands {
         add(
                 NewOrderListDecoder.TEMPLATE_ID,
                 new Kind(NewOrderListDecoder.BLOCK_LENGTH, 5, GATEWAY, new ModelNewLists(exchange)::onNewList));
-        add0(SetApiKeyDecoder.TEMPLATE_ID, SetApiKeyDecoder.BLOCK_LENGTH, OPERATOR, exchange.spending::onSetApiKey);
+        add0(
+                SetApiKeyDecoder.TEMPLATE_ID,
+                SetApiKeyDecoder.keptPermissionsEncodingOffset(),
+                OPERATOR,
+                exchange.spending::onSetApiKey);
         add(
                 SetSpendingLimitDecoder.TEMPLATE_ID,
                 new Kind(SetSpendingLimitDecoder.BLOCK_LENGTH, 5, OPERATOR, exchange.spending::onSetLimit));

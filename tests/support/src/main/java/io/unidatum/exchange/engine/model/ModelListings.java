@@ -37,27 +37,29 @@ final class ModelListings {
         final SetListingDecoder d = command.read(new SetListingDecoder());
         final ModelInstrument instrument = exchange.rules.instrument(d.instrumentId());
         Rejected.when(!command.isPrintable(SetListingDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        final ListingState listing = d.listing();
-        final long auction = d.openingAuctionNs();
+        final ListingState listing = state.setting(d.listing(), instrument.listing);
+        final long openTime = state.setting(
+                d.openTime(), Long.MIN_VALUE, instrument.listing == ListingState.ANNOUNCED ? instrument.until : 0);
+        final long auction = state.setting(d.openingAuctionNs(), Long.MIN_VALUE, instrument.openingAuction);
         Rejected.when(
                 listing == ListingState.NULL_VAL || listing == ListingState.SBE_UNKNOWN,
                 RejectReason.UNKNOWN_ENUM_VALUE);
         final boolean announces = listing == ListingState.ANNOUNCED;
         Rejected.when(announces && instrument.listing == ListingState.LISTED, RejectReason.ALREADY_LISTED);
-        final boolean isAhead = d.openTime() > state.time && d.openTime() <= state.time + 366 * ModelState.DAY;
-        Rejected.when(d.openTime() != 0 && !(announces && isAhead), RejectReason.INVALID_OPEN_TIME);
+        final boolean isAhead = openTime > state.time && openTime <= state.time + 366 * ModelState.DAY;
+        Rejected.when(openTime != 0 && !(announces && isAhead), RejectReason.INVALID_OPEN_TIME);
         Rejected.when(
                 auction < 0 || auction > ModelState.DAY || auction != 0 && listing == ListingState.DELISTED,
                 RejectReason.INVALID_DURATION);
         if (listing == instrument.listing
-                && (!announces || d.openTime() == instrument.until && auction == instrument.openingAuction)) {
+                && (!announces || openTime == instrument.until && auction == instrument.openingAuction)) {
             return;
         }
         Rejected.when(instrument.listing == ListingState.DELISTED && instrument.isPurging, RejectReason.OVERLOADED);
         if (listing == ListingState.LISTED) {
             open(instrument, auction, d.reason());
         } else {
-            close(instrument, listing, d.openTime(), auction, d.reason());
+            close(instrument, listing, openTime, auction, d.reason());
             cancelOrders(instrument);
         }
     }

@@ -71,22 +71,22 @@ final class ModelMarkets {
     void onSetRules(final ModelCommand command) {
         final SetInstrumentRulesDecoder d = command.read(new SetInstrumentRulesDecoder());
         final ModelInstrument instrument = exchange.rules.instrument(d.instrumentId());
+        final long maxQuantity = state.setting(d.maxOrderQuantity(), Long.MIN_VALUE, instrument.maxQuantity);
+        final int band = (int) state.setting(d.protectionBand(), Integer.MIN_VALUE, instrument.band);
+        final int collar = (int) state.setting(d.collar(), Integer.MIN_VALUE, instrument.collar);
+        final long halt = state.setting(d.haltDurationNs(), Long.MIN_VALUE, instrument.haltDuration);
+        final long auction = state.setting(d.auctionDurationNs(), Long.MIN_VALUE, instrument.auctionDuration);
         Rejected.when(
-                d.maxOrderQuantity() < instrument.lot
-                        || d.protectionBand() < 1
-                        || d.protectionBand() > MAX_PARTS
-                        || d.collar() < 0
-                        || d.collar() > MAX_PARTS,
+                maxQuantity < instrument.lot || band < 1 || band > MAX_PARTS || collar < 0 || collar > MAX_PARTS,
                 RejectReason.INVALID_LIMIT);
-        Rejected.when(
-                isNoDuration(d.haltDurationNs()) || isNoDuration(d.auctionDurationNs()), RejectReason.INVALID_DURATION);
+        Rejected.when(isNoDuration(halt) || isNoDuration(auction), RejectReason.INVALID_DURATION);
         Rejected.when(
                 !command.isPrintable(SetInstrumentRulesDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        instrument.maxQuantity = d.maxOrderQuantity();
-        instrument.band = d.protectionBand();
-        instrument.collar = d.collar();
-        instrument.haltDuration = d.haltDurationNs();
-        instrument.auctionDuration = d.auctionDurationNs();
+        instrument.maxQuantity = maxQuantity;
+        instrument.band = band;
+        instrument.collar = collar;
+        instrument.haltDuration = halt;
+        instrument.auctionDuration = auction;
         exchange.adminEvents.rules(instrument, d.reason());
     }
 

@@ -116,11 +116,13 @@ final class ModelRetention {
 
     void onSetRetention(final ModelCommand command) {
         final SetRetentionDecoder d = command.read(new SetRetentionDecoder());
-        Rejected.when(d.marginNs() < 0 || d.marginNs() > 366 * ModelState.DAY, RejectReason.INVALID_DURATION);
-        Rejected.when(d.scarceMembers() < 1 || d.scarceMembers() > 16, RejectReason.INVALID_LIMIT);
+        final long newMargin = state.setting(d.marginNs(), Long.MIN_VALUE, margin);
+        final int members = (int) state.setting(d.scarceMembers(), 255, scarceMembers);
+        Rejected.when(newMargin < 0 || newMargin > 366 * ModelState.DAY, RejectReason.INVALID_DURATION);
+        Rejected.when(members < 1 || members > 16, RejectReason.INVALID_LIMIT);
         Rejected.when(!command.isPrintable(SetRetentionDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        margin = d.marginNs();
-        scarceMembers = d.scarceMembers();
+        margin = newMargin;
+        scarceMembers = members;
         moveFloor();
         final RetentionChangedEncoder e = writer.next(new RetentionChangedEncoder());
         writer.origin(e.origin());

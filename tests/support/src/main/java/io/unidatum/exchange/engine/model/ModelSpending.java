@@ -1,6 +1,8 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.protocol.Resource;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.common.KeyOwner;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedEncoder;
 import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;
@@ -35,9 +37,12 @@ final class ModelSpending {
         BigInteger reported;
     }
 
+    private record Key(long generation, int permissions, boolean enabled, boolean hasOwner) {}
+
     final Map<Long, Map<Integer, Limit>> limits = new TreeMap<>();
 
     private final Map<Long, Long> accountOfKey = new HashMap<>();
+    private final Map<Long, Key> keys = new HashMap<>();
     private final ModelExchange exchange;
     private final ModelState state;
     private final EventWriter writer;
@@ -52,23 +57,47 @@ final class ModelSpending {
         return accountOfKey.keySet().stream().filter(key -> accountOfKey.get(key) == account.id);
     }
 
-    /** Creates a key without validation, because histories send only valid SetApiKey commands. */
+    /** Handles an operator's well-formed command for a key of an existing account, as histories send no others. */
     void onSetApiKey(final ModelCommand command) {
         final SetApiKeyDecoder d = command.read(new SetApiKeyDecoder());
-        exchange.capacity.check(Resource.API_KEYS, null, accountOfKey.containsKey(d.apiKeyId()) ? 0 : 1);
-        accountOfKey.put(d.apiKeyId(), command.account);
+        final long id = d.apiKeyId();
+        final Key before = state.encodingVersion >= 14 ? keys.get(id) : null;
+        final boolean enabled = d.enabled() == BooleanType.TRUE;
+        Rejected.when(
+                enabled && before != null && (!before.enabled || d.generation() < before.generation),
+                RejectReason.API_KEY_REVOKED);
+        exchange.capacity.check(Resource.API_KEYS, null, keys.containsKey(id) ? 0 : 1);
+        final int given = d.permissions().getRaw();
+        final Key key;
+        if (before == null) {
+            key = new Key(d.generation(), given, enabled, state.encodingVersion >= 14);
+        } else {
+            final int kept = command.version >= 11 ? d.keptPermissions().getRaw() : 0;
+            final int permissions = given & ~kept | before.permissions & kept;
+            key = new Key(Math.max(d.generation(), before.generation), permissions, enabled, before.hasOwner);
+        }
+        accountOfKey.put(id, command.account);
+        keys.put(id, key);
+        keyChanged(command, id, key);
+    }
+
+    private void keyChanged(final ModelCommand command, final long id, final Key key) {
         final ApiKeyChangedEncoder e = writer.next(new ApiKeyChangedEncoder());
         writer.origin(e.origin());
         e.account(command.account)
                 .accountSequence(++state.accounts.get(command.account).sequence)
-                .apiKeyId(d.apiKeyId())
-                .generation(d.generation())
-                .enabled(d.enabled())
+                .apiKeyId(id)
+                .generation(key.generation)
+                .enabled(key.enabled ? BooleanType.TRUE : BooleanType.FALSE)
                 .permissions()
-                .read(d.permissions().read())
-                .trade(d.permissions().trade())
-                .withdraw(d.permissions().withdraw());
-        writer.add(e, ApiKeyChangedEncoder.expireTimeEncodingOffset());
+                .read((key.permissions & 1) != 0)
+                .trade((key.permissions & 2) != 0)
+                .withdraw((key.permissions & 4) != 0);
+        if (key.hasOwner) {
+            writer.add(e.owner(KeyOwner.OPERATOR), ApiKeyChangedEncoder.BLOCK_LENGTH, 9);
+        } else {
+            writer.add(e, ApiKeyChangedEncoder.expireTimeEncodingOffset());
+        }
     }
 
     void onSetLimit(final ModelCommand command) {
@@ -87,20 +116,21 @@ final class ModelSpending {
                 .findFirst()
                 .orElse(0);
         Rejected.when(asset == 0, RejectReason.UNKNOWN_ASSET);
+        final Limit present = limits.getOrDefault(key, Map.of()).get(asset);
+        final SpendingPeriod period = state.setting(d.period(), present == null ? SpendingPeriod.DAY : present.period);
         Rejected.when(
-                d.period() == SpendingPeriod.NULL_VAL || d.period() == SpendingPeriod.SBE_UNKNOWN,
+                period == SpendingPeriod.NULL_VAL || period == SpendingPeriod.SBE_UNKNOWN,
                 RejectReason.UNKNOWN_ENUM_VALUE);
         Rejected.when(d.amount() < 0, RejectReason.INVALID_LIMIT);
-        final boolean exists = limits.getOrDefault(key, Map.of()).containsKey(asset);
-        exchange.capacity.check(Resource.SPENDING_LIMITS, null, exists ? 0 : 1);
+        exchange.capacity.check(Resource.SPENDING_LIMITS, null, present == null ? 1 : 0);
         final Limit limit =
                 limits.computeIfAbsent(key, id -> new TreeMap<>()).computeIfAbsent(asset, id -> new Limit());
         limit.key = key;
         limit.asset = asset;
         limit.amount = d.amount();
-        limit.period = d.period();
+        limit.period = period;
         spend(key, asset, BigInteger.ZERO);
-        limitChanged(command, key, asset, d.amount(), d.period());
+        limitChanged(command, key, asset, d.amount(), period);
     }
 
     private void limitChanged(

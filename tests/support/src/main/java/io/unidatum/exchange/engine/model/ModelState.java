@@ -144,4 +144,13 @@ final class ModelState {
     static boolean isWithin(final Side side, final long price, final long limit) {
         return side == Side.BUY ? price <= limit : price >= limit;
     }
+
+    /** Returns the setting after a command, which omits it by the null value. */
+    long setting(final long given, final long nullValue, final long present) {
+        return encodingVersion >= 14 && given == nullValue ? present : given;
+    }
+
+    <E extends Enum<E>> E setting(final E given, final E present) {
+        return encodingVersion >= 14 && given.name().equals("NULL_VAL") ? present : given;
+    }
 }

@@ -30,13 +30,19 @@ final class ModelWithdrawals {
     void onSetRules(final ModelCommand command) {
         final SetWithdrawalRulesDecoder d = command.read(new SetWithdrawalRulesDecoder());
         Rejected.when(!state.assets.containsKey(d.assetId()), RejectReason.UNKNOWN_ASSET);
-        Rejected.when(
-                d.enabled() != BooleanType.TRUE && d.enabled() != BooleanType.FALSE, RejectReason.UNKNOWN_ENUM_VALUE);
-        Rejected.when(d.fee() < 0 || d.minimum() < 0 || d.dailyLimit() < 0, RejectReason.INVALID_LIMIT);
+        final ModelWithdrawalRules present =
+                state.withdrawalRules.getOrDefault(d.assetId(), new ModelWithdrawalRules(0, 0, 0, false));
+        final BooleanType enabled =
+                state.setting(d.enabled(), present.enabled() ? BooleanType.TRUE : BooleanType.FALSE);
+        final long fee = state.setting(d.fee(), Long.MIN_VALUE, present.fee());
+        final long minimum = state.setting(d.minimum(), Long.MIN_VALUE, present.minimum());
+        final long dailyLimit = state.setting(d.dailyLimit(), Long.MIN_VALUE, present.dailyLimit());
+        Rejected.when(enabled != BooleanType.TRUE && enabled != BooleanType.FALSE, RejectReason.UNKNOWN_ENUM_VALUE);
+        Rejected.when(fee < 0 || minimum < 0 || dailyLimit < 0, RejectReason.INVALID_LIMIT);
         Rejected.when(
                 !command.isPrintable(SetWithdrawalRulesDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
         final ModelWithdrawalRules rules =
-                new ModelWithdrawalRules(d.fee(), d.minimum(), d.dailyLimit(), d.enabled() == BooleanType.TRUE);
+                new ModelWithdrawalRules(fee, minimum, dailyLimit, enabled == BooleanType.TRUE);
         state.withdrawalRules.put(d.assetId(), rules);
         exchange.withdrawalEvents.rules(d.assetId(), rules, d.reason());
     }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
             AccountActions.SetAccount.class,
             CloseAccountAction.class,
             StatementAction.class,
-            AccountActions.ApiKey.class,
+            ApiKeyAction.class,
             FundActions.Deposit.class,
             FundActions.Adjust.class,
             ImportAction.class,

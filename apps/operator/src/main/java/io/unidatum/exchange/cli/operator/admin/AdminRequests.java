@@ -51,19 +51,25 @@ final class AdminRequests {
     }
 
     static AdminRequest setApiKey(final ApiKeyView key) {
-        return commands -> {
-            final SetApiKeyEncoder command = commands.account(key.account()).setApiKey();
-            command.apiKeyId(key.apiKeyId())
-                    .generation(key.generation())
-                    .enabled(key.enabled() ? BooleanType.TRUE : BooleanType.FALSE)
-                    .expireTime(key.expireTime())
-                    .networks(key.networks());
-            command.permissions()
-                    .clear()
-                    .read(key.mayRead())
-                    .trade(key.mayTrade())
-                    .withdraw(key.mayWithdraw());
-        };
+        return commands -> putKey(commands.account(key.account()).setApiKey(), key);
+    }
+
+    /** Builds the long form, whose kept permissions are ignored below encoding version 14. */
+    static AdminRequest changeApiKey(final ApiKeyView key, final boolean keepsTrade, final boolean keepsWithdraw) {
+        return commands -> putKey(commands.account(key.account()).setApiKeyWithKeptPermissions(), key)
+                .keptPermissions()
+                .read(true)
+                .trade(keepsTrade)
+                .withdraw(keepsWithdraw);
+    }
+
+    private static SetApiKeyEncoder putKey(final SetApiKeyEncoder command, final ApiKeyView key) {
+        command.permissions().clear().read(key.mayRead()).trade(key.mayTrade()).withdraw(key.mayWithdraw());
+        return command.apiKeyId(key.apiKeyId())
+                .generation(key.generation())
+                .enabled(key.enabled() ? BooleanType.TRUE : BooleanType.FALSE)
+                .expireTime(key.expireTime())
+                .networks(key.networks());
     }
 
     static AdminRequest setPrincipal(final byte[] publicKey, final Role role, final boolean enabled) {

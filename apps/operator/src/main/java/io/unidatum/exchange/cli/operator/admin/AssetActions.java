@@ -122,7 +122,7 @@ final class AssetActions {
             }
             applyAndReport(
                     client,
-                    after.request(asset.assetId(), reason(reason)),
+                    options.request(asset.assetId(), after, OmittedOptions.of(view), reason(reason)),
                     "Asset " + asset.name() + " is changed: " + after.describe(asset.name()),
                     notes(before, after));
         }

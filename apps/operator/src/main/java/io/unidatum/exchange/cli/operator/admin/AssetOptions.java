@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReadableTexts;
+import io.unidatum.exchange.sbe.order.SetAssetEncoder;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,10 @@ final class AssetOptions {
     private static final Map<String, Long> SCALES =
             Map.of("1", 1L, "1000", 1_000L, "1,000", 1_000L, "1000000", 1_000_000L, "1,000,000", 1_000_000L);
 
-    @Option(names = "--display-name", paramLabel = "TEXT", description = "The name that people know, such as Litecoin")
+    @Option(
+            names = "--display-name",
+            paramLabel = "TEXT",
+            description = "The name that people know, such as Litecoin. The asset's own name removes it")
     private String displayName;
 
     @Option(
@@ -41,6 +45,17 @@ final class AssetOptions {
                 displayName == null ? before.displayName() : displayName(name),
                 decimals == null ? before.decimals() : decimals,
                 scale == null ? before.scale() : scale(name));
+    }
+
+    /** Returns the command that gives an asset those values of a description that the options name. */
+    AdminRequest request(
+            final int assetId, final AssetFormat after, final OmittedOptions omitted, final String reason) {
+        return commands -> commands.setAsset()
+                .assetId(assetId)
+                .displayName(omitted.field(displayName, after.displayName(), ReadableTexts.OMITTED))
+                .decimals(omitted.field(decimals, (short) after.decimals(), SetAssetEncoder.decimalsNullValue()))
+                .scale(omitted.field(scale, after.scale(), SetAssetEncoder.scaleNullValue()))
+                .reason(reason);
     }
 
     private String displayName(final String name) {

@@ -2,8 +2,10 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.memory.ProcessReport;
+import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -15,11 +17,14 @@ import io.unidatum.exchange.sbe.order.GenesisEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 
 /**
  * Initialises a new exchange: genesis, encoding version, assets, instruments, principals and, for development, funded
@@ -129,7 +134,8 @@ public final class Bootstrap {
                         client,
                         List.of(AdminRequests.setRetention(ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS, 1, "one node")));
             }
-            apply(client, assetsAndRoles(gateway, adapter, node));
+            final Set<String> knownKeys = isNew ? Set.of() : knownKeys(client);
+            apply(client, assetsAndRoles(knownKeys, gateway, adapter, node));
             apply(client, instruments());
             if (testAccounts) {
                 apply(client, accounts());
@@ -146,10 +152,8 @@ public final class Bootstrap {
                 // Only a new exchange is certain to have the encoding version, and no formats of its own.
                 apply(client, formats());
             }
-            if (people != null) {
-                // This comes last, because early encoding versions do not support the accounts role.
-                apply(client, List.of(AdminRequests.setPrincipal(people, Role.ACCOUNTS, true)));
-            }
+            // This comes last, because early encoding versions do not support the accounts role.
+            apply(client, grant(knownKeys, people, Role.ACCOUNTS));
         }
     }
 
@@ -181,19 +185,35 @@ public final class Bootstrap {
         };
     }
 
-    private static List<AdminRequest> assetsAndRoles(final byte[] gateway, final byte[] adapter, final byte[] node) {
+    private Set<String> knownKeys(final OperatorClient client) {
+        final StateSource state = new StateSource(
+                members,
+                egressHost,
+                () -> Optional.of(operator),
+                () -> client.status().lastSequence(),
+                null);
+        return state.reference().principals().stream()
+                .map(PrincipalView::publicKeyHex)
+                .collect(Collectors.toSet());
+    }
+
+    /** A key that the exchange knows keeps its state, so that a restart does not give a revoked key its role back. */
+    private static List<AdminRequest> grant(final Set<String> knownKeys, final byte[] key, final Role role) {
+        return key == null || knownKeys.contains(HexFormat.of().formatHex(key))
+                ? List.of()
+                : List.of(AdminRequests.setPrincipal(key, role, true));
+    }
+
+    private static List<AdminRequest> assetsAndRoles(
+            final Set<String> knownKeys, final byte[] gateway, final byte[] adapter, final byte[] node) {
         final List<AdminRequest> requests = new ArrayList<>();
         StandardExchange.assets().forEach((id, name) -> requests.add(AdminRequests.createAsset(id, name)));
-        if (gateway != null) {
-            requests.add(AdminRequests.setPrincipal(gateway, Role.GATEWAY, true));
-        }
+        requests.addAll(grant(knownKeys, gateway, Role.GATEWAY));
+        requests.addAll(grant(knownKeys, adapter, Role.ADAPTER));
         if (adapter != null) {
-            requests.add(AdminRequests.setPrincipal(adapter, Role.ADAPTER, true));
             requests.add(AdminRequests.setConsumer(LEDGER, true, "the ledger in PostgreSQL"));
         }
-        if (node != null) {
-            requests.add(AdminRequests.setPrincipal(node, Role.NODE, true));
-        }
+        requests.addAll(grant(knownKeys, node, Role.NODE));
         return requests;
     }
 

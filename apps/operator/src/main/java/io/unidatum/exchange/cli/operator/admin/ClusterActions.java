@@ -8,11 +8,13 @@ import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,16 +43,26 @@ final class ClusterActions {
 
         @Override
         void run(final OperatorClient client) {
+            final byte[] key = InitAction.publicKey(publicKey);
+            requireOwnRole(view().principal(HexFormat.of().formatHex(key)));
             propose(
                     client,
                     (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
             applyAndReport(
                     client,
                     AdminRequests.setPrincipal(
-                            InitAction.publicKey(publicKey),
-                            io.unidatum.exchange.sbe.common.Role.valueOf(role.name()),
-                            !disable),
+                            key, io.unidatum.exchange.sbe.common.Role.valueOf(role.name()), !disable),
                     "The key " + publicKey + " is " + (disable ? "no longer " : "") + "accepted for the role " + role);
+        }
+
+        /** A key has one role, so naming another would end it. A mistyped key must not pass for a revoked one. */
+        private void requireOwnRole(final PrincipalView present) {
+            if (present == null && disable) {
+                throw new UserError("this key has never had a role: see 'exchange admin show principals'");
+            }
+            if (present != null && present.enabled() && !present.role().name().equals(role.name())) {
+                throw new UserError("this key has the role " + present.role() + ": take that away first");
+            }
         }
 
         private enum Role {

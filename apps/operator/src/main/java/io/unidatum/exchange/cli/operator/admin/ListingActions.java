@@ -73,7 +73,7 @@ final class ListingActions {
             opening.check(client.clusterTimeNs());
             applyAndReport(
                     client,
-                    opening.request(market.instrumentId(), checkedReason),
+                    options.namedPartOf(opening, OmittedOptions.of(view)).request(market.instrumentId(), checkedReason),
                     market.symbol() + " " + opening.describe(),
                     opening.warnings(view, state()));
         }

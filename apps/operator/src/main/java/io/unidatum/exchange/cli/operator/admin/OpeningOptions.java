@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.admin;
 import io.unidatum.exchange.cli.base.Dates;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.sbe.common.ListingState;
+import io.unidatum.exchange.sbe.order.SetListingEncoder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.Option;
@@ -44,5 +45,14 @@ final class OpeningOptions {
         }
         final long timeNs = time == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, time);
         return new Opening(ListingState.ANNOUNCED, timeNs, auctionNs);
+    }
+
+    /** Returns an opening for a command, without the values that the options leave as they are. */
+    Opening namedPartOf(final Opening opening, final OmittedOptions omitted) {
+        final ListingState named = announces() || opening.listing() == ListingState.LISTED ? opening.listing() : null;
+        return new Opening(
+                omitted.field(named, opening.listing(), ListingState.NULL_VAL),
+                omitted.field(named, opening.time(), SetListingEncoder.openTimeNullValue()),
+                omitted.field(auction, opening.auctionNs(), SetListingEncoder.openingAuctionNsNullValue()));
     }
 }

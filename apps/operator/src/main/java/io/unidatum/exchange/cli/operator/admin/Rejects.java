@@ -36,6 +36,8 @@ final class Rejects {
                     case UNKNOWN_INSTRUMENT -> "there is no such instrument: see 'exchange admin show instruments'";
                     case UNKNOWN_ASSET -> "there is no such asset: create it with 'exchange admin create-asset'";
                     case UNKNOWN_API_KEY -> "the account has no such API key: see 'exchange admin show api-keys'";
+                    case API_KEY_REVOKED ->
+                        "a revoked key or a replaced secret never works again: see 'exchange admin show api-keys'";
                     case UNKNOWN_FEE_TIER -> "there is no such fee tier: create it with 'exchange admin fee-tier'";
                     case ALREADY_EXISTS -> "this id or name exists already";
                     case DUPLICATE_DEPOSIT -> "a deposit with this id was credited before; the balance is unchanged";

@@ -188,9 +188,10 @@ final class RepairCommands {
                 "api-key",
                 key.account(),
                 "--id=" + key.text("apiKeyId"),
+                "--create",
                 "--generation=" + key.text("generation"),
-                (key.number("permissions") & RecordedChange.MAY_TRADE) == 0 ? "--read-only" : "",
-                (key.number("permissions") & RecordedChange.MAY_WITHDRAW) == 0 ? "" : "--withdraw",
+                (key.number("permissions") & RecordedChange.MAY_TRADE) == 0 ? "--read-only" : "--trade",
+                (key.number("permissions") & RecordedChange.MAY_WITHDRAW) == 0 ? "--no-withdraw" : "--withdraw",
                 spending);
     }
 

@@ -5,6 +5,7 @@ import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.client.view.RetentionView;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.health.NodeHealth;
+import io.unidatum.exchange.sbe.order.SetRetentionEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
@@ -129,8 +130,14 @@ final class RetentionActions {
             if (members < 1 || members > 16) {
                 throw new UserError("--scarce-members must be a number from 1 to 16");
             }
+            final OmittedOptions omitted = OmittedOptions.of(view());
             applyAndReport(
-                    client, AdminRequests.setRetention(marginNs, members, reason(reason)), "The journal is " + rule);
+                    client,
+                    AdminRequests.setRetention(
+                            omitted.field(margin, marginNs, SetRetentionEncoder.marginNsNullValue()),
+                            omitted.field(scarceMembers, (short) members, SetRetentionEncoder.scarceMembersNullValue()),
+                            reason(reason)),
+                    "The journal is " + rule);
         }
     }
 

@@ -14,6 +14,7 @@ import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.SetAccountLimitsEncoder;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -88,14 +89,22 @@ final class RiskActions {
             final int instrumentId = market == null ? 0 : market.instrumentId();
             final LimitsView now = symbol == null ? owner.limits() : owner.limits(instrumentId);
             final LimitsView limits = remove ? LimitsView.NONE : changed(now);
+            final OmittedOptions omitted = remove ? new OmittedOptions(false) : OmittedOptions.of(view);
             applyAndReport(
                     client,
                     commands -> commands.account(account)
                             .setAccountLimits()
                             .instrumentId(instrumentId)
-                            .maxOrderQuantity(limits.maxOrderQuantity())
-                            .maxOrderNotional(limits.maxOrderNotional())
-                            .maxPosition(limits.maxPosition())
+                            .maxOrderQuantity(omitted.field(
+                                    maxQuantity,
+                                    limits.maxOrderQuantity(),
+                                    SetAccountLimitsEncoder.maxOrderQuantityNullValue()))
+                            .maxOrderNotional(omitted.field(
+                                    maxNotional,
+                                    limits.maxOrderNotional(),
+                                    SetAccountLimitsEncoder.maxOrderNotionalNullValue()))
+                            .maxPosition(omitted.field(
+                                    maxPosition, limits.maxPosition(), SetAccountLimitsEncoder.maxPositionNullValue()))
                             .reason(reason(reason)),
                     "The limits of account " + account + (market == null ? "" : " in " + market.symbol()) + " are set: "
                             + (remove ? "the account's own apply again" : describe(view, market, limits)));

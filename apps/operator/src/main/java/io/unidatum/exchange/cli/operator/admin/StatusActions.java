@@ -8,6 +8,7 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.order.SetInstrumentRulesEncoder;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -167,9 +168,23 @@ final class StatusActions {
             final MarketWarnings warnings = new MarketWarnings(terms, now.lastPrice());
             final List<String> notes = new ArrayList<>(warnings.ofCollar(rules.collar()));
             notes.addAll(warnings.ofProtectionBand(rules.band()));
+            final OmittedOptions omitted = OmittedOptions.of(view);
             applyAndReport(
                     client,
-                    rules.request(now.instrumentId(), largest, reason(reason)),
+                    commands -> commands.setInstrumentRules()
+                            .instrumentId(now.instrumentId())
+                            .maxOrderQuantity(omitted.field(
+                                    maxQuantity, largest, SetInstrumentRulesEncoder.maxOrderQuantityNullValue()))
+                            .haltDurationNs(omitted.field(
+                                    haltDuration, rules.haltNs(), SetInstrumentRulesEncoder.haltDurationNsNullValue()))
+                            .auctionDurationNs(omitted.field(
+                                    auctionDuration,
+                                    rules.auctionNs(),
+                                    SetInstrumentRulesEncoder.auctionDurationNsNullValue()))
+                            .protectionBand(omitted.field(
+                                    band, rules.band(), SetInstrumentRulesEncoder.protectionBandNullValue()))
+                            .collar(omitted.field(collar, rules.collar(), SetInstrumentRulesEncoder.collarNullValue()))
+                            .reason(reason(reason)),
                     now.symbol() + " has new rules: " + rules.describe() + ", largest order "
                             + Echo.amount(largest, terms.base()),
                     notes);

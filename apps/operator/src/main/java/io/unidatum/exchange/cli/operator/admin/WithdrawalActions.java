@@ -10,6 +10,8 @@ import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
+import io.unidatum.exchange.sbe.common.BooleanType;
+import io.unidatum.exchange.sbe.order.SetWithdrawalRulesEncoder;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -87,7 +89,19 @@ final class WithdrawalActions {
                     amount(minimum, before.minimum()),
                     amount(dailyLimit, before.dailyLimit()),
                     state == null ? before.enabled() : state.enable);
-            applyAndReport(client, WithdrawalRequests.rules(rules, reason(reason)), describe(target, rules));
+            applyAndReport(client, request(rules, OmittedOptions.of(view)), describe(target, rules));
+        }
+
+        private AdminRequest request(final WithdrawalRulesView rules, final OmittedOptions omitted) {
+            final BooleanType enabled = rules.enabled() ? BooleanType.TRUE : BooleanType.FALSE;
+            return commands -> commands.setWithdrawalRules()
+                    .assetId(rules.assetId())
+                    .fee(omitted.field(fee, rules.fee(), SetWithdrawalRulesEncoder.feeNullValue()))
+                    .minimum(omitted.field(minimum, rules.minimum(), SetWithdrawalRulesEncoder.minimumNullValue()))
+                    .dailyLimit(omitted.field(
+                            dailyLimit, rules.dailyLimit(), SetWithdrawalRulesEncoder.dailyLimitNullValue()))
+                    .enabled(omitted.field(state, enabled, BooleanType.NULL_VAL))
+                    .reason(reason(reason));
         }
 
         private static long amount(final String text, final long absent) {

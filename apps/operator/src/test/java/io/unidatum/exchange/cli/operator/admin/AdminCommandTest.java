@@ -131,15 +131,34 @@ class AdminCommandTest {
         assertThat(renewed).isNotEqualTo(leaked);
         assertThat(admin(0, "show", "api-keys"))
                 .containsPattern(id + " +account " + account + " generation 2 trade.withdraw enabled");
+        assertThat(admin(1, "api-key", account, "--id", id, "--generation", "3"))
+                .contains("or --no-withdraw");
+        assertThat(admin(1, "api-key", account, "--id", id, "--generation", "1", "--withdraw"))
+                .contains("never work again");
         assertThat(admin(0, "api-key", account, "--id", id, "--read-only"))
                 .startsWith("API key " + id + " of account " + account + " is set: read (sequence ")
                 .contains(renewed);
+        assertThat(admin(0, "api-key", account, "--id", id, "--generation", "3"))
+                .contains(" is set: read (sequence ");
         assertThat(admin(0, "api-key", account, "--id", id, "--disable")).doesNotContain("secret");
-        assertThat(admin(0, "show", "api-keys")).containsPattern(id + " .* generation 2 trade disabled");
-        assertThat(admin(0, "api-key", account, "--id", id))
-                .contains(" is set: read, trade (sequence ")
-                .contains(renewed);
+        assertThat(admin(1, "api-key", account, "--id", id, "--spend", "USD=1")).contains("is revoked");
+        assertThat(admin(0, "show", "api-keys")).containsPattern(id + " .* generation 3 read disabled");
         assertThat(admin(1, "api-key", account, "--id", "17", "--disable")).contains("there is no API key 17");
+        assertThat(admin(1, "api-key", account, "--id", "17", "--read-only")).contains("there is no API key 17");
+    }
+
+    @Test
+    @Slow
+    void shouldGiveARoleBackOnlyWhenToldTo() {
+        final String key = "12".repeat(32);
+        assertThat(admin(1, "principal", "node", key, "--disable")).contains("has never had a role");
+        admin(0, "principal", "node", key);
+        assertThat(admin(1, "principal", "gateway", key)).contains("has the role NODE");
+        admin(0, "principal", "node", key, "--disable");
+
+        admin(0, "init", "--node-key", key);
+
+        assertThat(admin(0, "show", "principals")).containsPattern(key + " +NODE +disabled");
     }
 
     @Test

@@ -24,7 +24,7 @@ class CustomerKeysTest {
     private final String database = postgres.createDatabase();
 
     @BeforeEach
-    void createKeys() {
+    void createKeys() throws SQLException {
         Migrations.apply(postgres.connections(database), "people");
         postgres.execute(database, """
                 INSERT INTO accounts (account_id, master_account, name, status, fee_tier, max_open_orders,
@@ -74,8 +74,10 @@ class CustomerKeysTest {
     void shouldTellTheOwnerOfALostChange() {
         final long now = Instant.now().getEpochSecond();
 
-        assertThat(isOwners(PERSON, Map.of("owner", "OPERATOR", "generation", now))).isFalse();
-        assertThat(isOwners(PERSON, Map.of("owner", "CUSTOMER", "generation", now - 86_400))).isTrue();
+        assertThat(isOwners(PERSON, Map.of("owner", "OPERATOR", "generation", now)))
+                .isFalse();
+        assertThat(isOwners(PERSON, Map.of("owner", "CUSTOMER", "generation", now - 86_400)))
+                .isTrue();
         assertThat(isOwners(PERSON, Map.of("generation", 1))).isTrue();
         assertThat(isOwners(FIRM, Map.of("generation", now))).isFalse();
         assertThat(isOwners(2_000_000_001, Map.of("firm", FIRM))).isFalse();
