@@ -105,7 +105,7 @@ final class SiteDrill implements AutoCloseable {
         final RunningExchange second = site.exchange();
         final long beginNs = System.nanoTime();
         final String output = site.promote(0, true);
-        Await.until("the second site is healthy", TIMEOUT, second::isHealthy);
+        Await.until("the second site takes orders", TIMEOUT, () -> second.health().path("accepting_orders").asBoolean());
         figures.put("trading_after", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
         Files.writeString(folder.resolve("promote.txt"), output);
         output.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
@@ -115,6 +115,8 @@ final class SiteDrill implements AutoCloseable {
         }
         final long sequence = Long.parseLong(statement.group(1));
         final RecoveryJudge recovery = new RecoveryJudge(second, sequence);
+        // The ledger adapter is degraded for as long as payments are paused.
+        Await.until("the second site is healthy", TIMEOUT, second::isHealthy);
         final List<String> beside = fate == Fate.CUT_OFF ? reconnectFirst() : List.of();
 
         final LoadSettings after = DrillSettings.load("after", seed).at(rate).from(FIRST_ACCOUNT_AFTERWARDS);
