@@ -1,6 +1,5 @@
 package io.unidatum.exchange.runtime.http;
 
-import io.unidatum.exchange.runtime.Daemons;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
@@ -18,7 +17,11 @@ public final class HostLookups {
     static final HostLookups SYSTEM = new HostLookups(InetAddress::getByName);
 
     /** Each name has at most one lookup in flight, so the configured names bound the number of threads. */
-    private final Executor threads = Executors.newCachedThreadPool(Daemons.named("host-lookup"));
+    private final Executor threads = Executors.newCachedThreadPool(task -> {
+        final Thread thread = new Thread(task, "host-lookup");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     private final Map<String, CompletableFuture<InetAddress>> latest = new ConcurrentHashMap<>();
     private final Resolver resolver;
