@@ -1,8 +1,11 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.decoin.MissingNodeWatch;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.net.URI;
+import java.sql.SQLException;
+import javax.sql.DataSource;
 
 /** Settings for the address of the DeCoin node. Read-only after parsing. */
 public final class DecoinSettings extends SettingGroup {
@@ -24,6 +27,14 @@ public final class DecoinSettings extends SettingGroup {
     /** Whether the operator has named a node or has declared that there is none. */
     public boolean isSet() {
         return nodeUrl != null;
+    }
+
+    /**
+     * Whether a recovery must compare the ledger with DeCoin. The operator's machine may lack the setting although the
+     * ledger adapters have it.
+     */
+    public boolean concerns(final DataSource ledger) throws SQLException {
+        return isSet() ? isOn() : MissingNodeWatch.holdsDec(ledger);
     }
 
     /**

@@ -38,7 +38,6 @@ public final class DecoinGateCommand extends DataCommand implements ProcessComma
         Checks.length("DECOIN_GATE_SECRET", secret.secret, GateContext.MIN_SECRET_LENGTH);
         Checks.distinctPorts(
                 Map.of("DECOIN_GATE_PORT", gate.get().port, "DECOIN_GATE_STATUS_PORT", gate.get().statusPort));
-        Checks.check(decoin.isOn(), "the gate needs a DeCoin node: set DECOIN_NODE_URL to its address");
     }
 
     @Override

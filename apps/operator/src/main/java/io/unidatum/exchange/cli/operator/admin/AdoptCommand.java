@@ -61,7 +61,8 @@ final class AdoptCommand extends ClusterCommand implements UsesRunningSettings {
             final Optional<DataSource> old = Optional.of(postgres.connections(data, "exchange-adopt", before));
             final String ownKey = operator.key(data).publicKeyHex();
             final DataSource database = postgres.connections(data, "exchange-adopt");
-            return new RecoveryRun(client, ownKey, database, old, decoin.isOn(), out()).run(dryRun) ? 0 : 1;
+            final boolean hasDecoin = decoin.concerns(database);
+            return new RecoveryRun(client, ownKey, database, old, hasDecoin, out()).run(dryRun) ? 0 : 1;
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         } finally {
