@@ -13,7 +13,7 @@ abstract class PeopleUndoCases extends PeopleExchange {
 
     @Test
     void shouldLockTheIntruderOutAndLetTheOwnerChooseAPassword() throws SQLException {
-        final RestClient intruder = signUp("robbed@example.com").here();
+        final RestClient intruder = signUp("invaded@example.com").here();
         final String warning =
                 intruder.post(PEOPLE + "/keys", "{\"label\":\"x\"}").text("message");
         intruder.post(PEOPLE + "/addresses", "{\"label\":\"x\",\"asset\":\"DEC\",\"address\":\"" + ADDRESS + "\"}");
@@ -24,11 +24,11 @@ abstract class PeopleUndoCases extends PeopleExchange {
                         .asText())
                 .isEqualTo("robber@example.com");
         assertThat(intruder.get(PEOPLE + "/addresses").json().get("addresses")).hasSize(1);
-        addPasskey("robbed@example.com", "recent", 1);
+        addPasskey("invaded@example.com", "recent", 1);
 
         assertThat(stop(warning).status()).isEqualTo(200);
 
-        assertThat(logIn("robbed@example.com", PASSWORD).code()).isEqualTo("WRONG_PASSWORD");
+        assertThat(logIn("invaded@example.com", PASSWORD).code()).isEqualTo("WRONG_PASSWORD");
         final RestClient owner = Person.of(setPassword(warning)).here();
         final JsonNode profile = owner.get(PEOPLE + "/profile").json();
         assertThat(profile.get("pending_emails")).isEmpty();
