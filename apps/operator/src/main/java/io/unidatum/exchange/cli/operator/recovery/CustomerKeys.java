@@ -15,12 +15,10 @@ import java.util.List;
  * service could have created it, because a recovery then revokes it and never grants it again.
  */
 public record CustomerKeys(Connection connection) {
-    private static final String ENABLED = """
+    private static final String UNLISTED = """
             SELECT a.api_key_id, a.account_id, a.generation, a.permissions
             FROM api_keys a LEFT JOIN accounts USING (account_id)
-            WHERE a.enabled AND coalesce(a.owner = 'CUSTOMER', coalesce(master_account, account_id) >= %d)
-            """.formatted(ReservedAccounts.FIRST_PERSON);
-    private static final String UNLISTED = ENABLED + """
+            WHERE a.enabled AND coalesce(a.owner = 'CUSTOMER', coalesce(master_account, account_id) >= ?)
               AND NOT EXISTS (SELECT FROM people.market_key k WHERE k.key_id = a.api_key_id
                 AND (k.generation > a.generation OR k.generation = a.generation AND k.ended_at IS NULL))""";
     private static final String END_REVOKED = """
@@ -39,23 +37,17 @@ public record CustomerKeys(Connection connection) {
         return master >= ReservedAccounts.FIRST_PERSON;
     }
 
-    /** Returns all sessions and API keys of customers that are not revoked. */
-    public List<Key> enabled() throws SQLException {
-        return list(ENABLED);
-    }
-
     /** Returns the keys that work, but that their owners can neither see nor revoke. */
     public List<Key> unlisted() throws SQLException {
-        return list(UNLISTED);
+        return Sql.list(
+                connection,
+                UNLISTED,
+                row -> new Key(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)),
+                ReservedAccounts.FIRST_PERSON);
     }
 
     /** Ends the sessions and keys that the cluster has revoked. The accounts service would still accept a session. */
     public void endRevoked() throws SQLException {
         Sql.change(connection, END_REVOKED);
-    }
-
-    private List<Key> list(final String query) throws SQLException {
-        return Sql.list(
-                connection, query, row -> new Key(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)));
     }
 }

@@ -51,7 +51,6 @@ class CustomerKeysTest {
         try (Connection connection = postgres.connect(database)) {
             final CustomerKeys keys = new CustomerKeys(connection);
 
-            assertThat(keys.enabled()).extracting(CustomerKeys.Key::id).containsExactlyInAnyOrder(2L, 3L, 4L);
             assertThat(keys.unlisted()).extracting(CustomerKeys.Key::id).containsExactlyInAnyOrder(2L, 4L);
         }
     }
@@ -62,9 +61,10 @@ class CustomerKeysTest {
         try (InputStream migration = getClass().getResourceAsStream("/db/migration/V184__key_owners.sql")) {
             postgres.execute(database, new String(migration.readAllBytes(), StandardCharsets.UTF_8));
         }
+        postgres.execute(database, "DELETE FROM people.market_key");
 
         try (Connection connection = postgres.connect(database)) {
-            assertThat(new CustomerKeys(connection).enabled())
+            assertThat(new CustomerKeys(connection).unlisted())
                     .extracting(CustomerKeys.Key::id)
                     .containsExactly(3L);
         }
