@@ -46,6 +46,9 @@ class RandomHistoryTest {
         withFirms.run(COMMANDS);
         final RandomHistory withLifecycles = new RandomHistory(1, EncodingVersions.LIFECYCLES, journal);
         withLifecycles.run(COMMANDS);
+        final RandomHistory restored = new RandomHistory(1, EncodingVersions.SAFEGUARDS, journal);
+        restored.run(COMMANDS / 10);
+        restored.machine().onRestoredWithLoss(restored.now());
 
         assertThat(accepted(history))
                 .contains("LIMIT", "ICEBERG", "IOC", "FOK", "MARKET", "MARKET_QUOTE", "OCO")
