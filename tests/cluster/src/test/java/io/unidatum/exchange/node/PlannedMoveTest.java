@@ -1,27 +1,28 @@
 package io.unidatum.exchange.node;
 
-import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.DEC_USD;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.FIRST_ACCOUNT;
+import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.accept;
 import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.unidatum.exchange.node.standby.CopyCheck;
+
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
-import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
-import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.order.RejectReason;
-import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.fixtures.cluster.TestSession;
+import io.unidatum.exchange.node.standby.CopyCheck;
+import io.unidatum.exchange.node.standby.FinalPositions;
 import io.unidatum.exchange.node.standby.FirstSite;
 import io.unidatum.exchange.node.standby.Promotion;
 import io.unidatum.exchange.node.standby.SiteSurvey;
 import io.unidatum.exchange.node.standby.Standby;
 import io.unidatum.exchange.node.standby.StandbyOptions;
+import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.testing.Slow;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import io.unidatum.exchange.node.standby.FinalPositions;
-import java.util.ArrayList;
 
 /** Tests a takeover from a site of one node that can prove where its events end. */
 @Slow
@@ -45,14 +46,16 @@ class PlannedMoveTest {
             assertThat(move(first, second)).containsExactly("The first site has lost no event, so open orders stay.");
 
             try (TestSession gateway = second.connect(first.gatewayKey())) {
-                assertThat(gateway.send(TestCommands.cancelOrder(FIRST_ACCOUNT, orderId)).reason())
+                assertThat(gateway.send(TestCommands.cancelOrder(FIRST_ACCOUNT, orderId))
+                                .reason())
                         .isEqualTo(RejectReason.NONE);
             }
         }
     }
 
     /** Returns the promotion's messages. */
-    private static List<String> move(final ExchangeTestCluster first, final ExchangeTestCluster second) throws Exception {
+    private static List<String> move(final ExchangeTestCluster first, final ExchangeTestCluster second)
+            throws Exception {
         final StandbyOptions options = new StandbyOptions();
         options.firstSite = first.members();
         options.secret = SECRET;
@@ -68,7 +71,8 @@ class PlannedMoveTest {
             new CopyCheck(site).requireCaughtUp(running);
             first.abort(0);
             assertThat(standby.health().hasAllEvents()).isFalse();
-            FinalPositions.report(first.context(0), List.of(second.members().get(0).status()));
+            FinalPositions.report(
+                    first.context(0), List.of(second.members().get(0).status()));
 
             final Promotion promotion = new Promotion(site, SECRET, 0, messages::add);
             promotion.awaitProofOfNoLoss(running);

@@ -105,7 +105,9 @@ final class SiteDrill implements AutoCloseable {
         final RunningExchange second = site.exchange();
         final long beginNs = System.nanoTime();
         final String output = site.promote(0, true);
-        Await.until("the second site takes orders", TIMEOUT, () -> second.health().path("accepting_orders").asBoolean());
+        Await.until("the second site takes orders", TIMEOUT, () -> second.health()
+                .path("accepting_orders")
+                .asBoolean());
         figures.put("trading_after", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
         Files.writeString(folder.resolve("promote.txt"), output);
         output.lines().filter(line -> !line.isBlank() && !line.startsWith("  ")).forEach(console::plain);
