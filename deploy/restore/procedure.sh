@@ -181,8 +181,7 @@ record_losses() {
     in_scratch rm -f "$scratch/ledger.sql"
     if $with_nodes; then
         list_losses "$record"
-        [ -n "$ledger_sequence" ] || return 0
-        exchange_restore "$backup" --save-ledger "$scratch/ledger.sql"
+        exchange_restore "$backup" --save-ledger "$scratch/ledger.sql" ${is_incomplete:+--incomplete}
     elif ! exchange_restore "$backup" --save-ledger "$scratch/ledger.sql"; then
         echo "WARNING: the old database cannot be read, so passwords, second factors and withdrawal addresses that" \
             "were replaced after the backup will work again." | tee "$record/warnings.txt"

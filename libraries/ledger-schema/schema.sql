@@ -1487,6 +1487,15 @@ COMMENT ON TABLE ledger_term IS 'The active ledger adapter. Each of its transact
 COMMENT ON COLUMN ledger_term.token IS 'One more with each promotion; the gate before the DeCoin node refuses transfers of lower ones';
 COMMENT ON COLUMN ledger_term.holder IS 'Application name of its connections';
 
+CREATE TABLE locked_logins (
+  account_id bigint NOT NULL,
+  is_new boolean NOT NULL DEFAULT true,
+  PRIMARY KEY (account_id)
+);
+CREATE INDEX locked_logins_new ON locked_logins USING btree (account_id) WHERE is_new;
+COMMENT ON TABLE locked_logins IS 'The log-ins that such a restore has locked, until the service accounts has told their owners';
+COMMENT ON COLUMN locked_logins.is_new IS 'The service has not yet marked the passkeys of this log-in as doubted';
+
 CREATE TABLE long_candles (
   instrument_id bigint NOT NULL,
   minutes integer NOT NULL,
@@ -2236,6 +2245,7 @@ CREATE TABLE people.passkey (
   label text NOT NULL,
   created_at timestamp with time zone NOT NULL DEFAULT now(),
   stop_hash bytea NOT NULL,
+  is_doubted boolean NOT NULL DEFAULT false,
   PRIMARY KEY (passkey_id),
   UNIQUE (credential_id),
   UNIQUE (stop_hash)
@@ -2243,6 +2253,7 @@ CREATE TABLE people.passkey (
 CREATE INDEX passkey_person ON people.passkey USING btree (person_id);
 COMMENT ON COLUMN people.passkey.credential IS 'Attested credential data: the public key, as WebAuthn encodes it';
 COMMENT ON COLUMN people.passkey.stop_hash IS 'Of the token by which whoever reads the e-mail takes the passkey away again';
+COMMENT ON COLUMN people.passkey.is_doubted IS 'It cannot log in alone until it has been used with the password';
 
 CREATE TABLE people.person (
   person_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -2317,6 +2328,8 @@ CREATE TABLE people.withdrawal_address (
   UNIQUE (person_id, asset, address),
   UNIQUE (stop_hash)
 );
+CREATE INDEX withdrawal_address_suspended ON people.withdrawal_address USING btree (address_id) WHERE good_from = 'infinity'::timestamp with time zone;
+COMMENT ON COLUMN people.withdrawal_address.good_from IS 'Infinity after such a restore, until the service restarts the waiting time';
 COMMENT ON COLUMN people.withdrawal_address.stop_hash IS 'Of the token by which whoever reads the e-mail takes the address out again';
 COMMENT ON COLUMN people.withdrawal_address.beneficiary IS 'The holder of a bank account; null for an address on a chain';
 
@@ -2431,6 +2444,18 @@ COMMENT ON TABLE reconciliation_runs IS 'What the adapter''s scheduled runs foun
 COMMENT ON COLUMN reconciliation_runs.complete_history IS 'False: only what came after the checkpoints was added up';
 COMMENT ON COLUMN reconciliation_runs.sequence IS 'Event up to which the books'' own sums were looked at';
 COMMENT ON COLUMN reconciliation_runs.problem IS 'Why it could not be finished; null: it was';
+
+CREATE TABLE recovery_marks (
+  mark_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  kind text NOT NULL,
+  sequence bigint NOT NULL,
+  note uuid,
+  PRIMARY KEY (mark_id),
+  CHECK (kind = ANY (ARRAY['gap'::text, 'assessed'::text]))
+);
+COMMENT ON TABLE recovery_marks IS 'Each gap in the journal, and each time that a recovery has decided whether to lock the customers out';
+COMMENT ON COLUMN recovery_marks.sequence IS 'The last sequence of a gap, or the end of the journal at the decision';
+COMMENT ON COLUMN recovery_marks.note IS 'The note of "restore --save-ledger --incomplete" for which customers were locked out';
 
 CREATE TABLE replaced_databases (
   ended_at timestamp with time zone NOT NULL,

@@ -24,7 +24,7 @@ exchange_restore() {
         --postgres-to) cp -r backup "$3" ;;
         --member) cp -r backup "$5" ;;
         --compare-with-postgres) echo "PostgreSQL is at sequence $(<postgres/sequence), and has these records" ;;
-        --save-ledger) [ "${FAIL_AT:-}" != "$2" ] && touch "$3" ;;
+        --save-ledger) [ "${FAIL_AT:-}" != "$2" ] && echo "${4:-}" >"$3" ;;
     esac
 }
 
@@ -33,7 +33,14 @@ operator() {
     [ "$1" != "${FAIL_AT:-}" ]
 }
 
-read_journal() { [ "$2" = dump ] || echo "member 0 from 1 to $(<"$1/sequence") position 0"; }
+read_journal() {
+    if [ "$2" = dump ]; then
+        echo "{\"event\":\"${LAST_EVENT:-Trade}\"}"
+    else
+        echo "member 0 from 1 to $(<"$1/sequence") position 0"
+    fi
+}
+
 in_scratch() { "$@"; }
 on_node() { "$2" "$PWD/node" "${@:3}"; }
 on_primary() { cat >/dev/null; }

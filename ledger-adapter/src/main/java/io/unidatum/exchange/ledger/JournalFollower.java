@@ -157,6 +157,7 @@ final class JournalFollower implements Agent, JournalHandler {
     @Override
     public void onGap(final long sequence) {
         if (sequence > origin.stored().sequence()) {
+            batch.reference.add("INSERT INTO recovery_marks (kind, sequence) VALUES ('gap', ? - 1)", sequence);
             batch.reference.add(RecoveryPause.AT_GAP, nextSequence - 1, RecoveryPause.RESTORE.detail());
         }
         nextSequence = sequence;

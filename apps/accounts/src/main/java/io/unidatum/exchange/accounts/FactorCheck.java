@@ -13,8 +13,8 @@ record FactorCheck(SecondFactors factors, Passkeys passkeys, Devices devices) {
         final JsonNode passkey = request.body().path("passkey");
         if (!passkey.isObject()) {
             factors.require(person, request.optional(codeField), isTrusted(person, request));
-        } else if (passkeys.check(passkey).id() != person.id()) {
-            throw new RequestRefusal(401, "UNKNOWN_PASSKEY", "this is a passkey of another account");
+        } else {
+            passkeys.requireAsSecondFactor(person, passkey);
         }
     }
 

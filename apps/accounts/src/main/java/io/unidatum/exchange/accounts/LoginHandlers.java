@@ -41,12 +41,7 @@ record LoginHandlers(
 
     private AccountsResponse logIn(final AccountsRequest request) {
         if (request.optional("email") == null && request.body().path("passkey").isObject()) {
-            final Person person = passkeys.check(request.body().path("passkey"));
-            // A restore or an undo link locks a log-in by removing its password.
-            if (person.passwordHash() == null) {
-                throw new RequestRefusal(401, "WRONG_PASSKEY", "this log-in is locked: reset your password");
-            }
-            return begin(person, request);
+            return begin(passkeys.check(request.body().path("passkey")), request);
         }
         return begin(
                 people.logIn(

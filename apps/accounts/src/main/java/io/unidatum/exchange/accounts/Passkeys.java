@@ -47,7 +47,7 @@ final class Passkeys {
     /** A passkey with the details that are shown to its owner. */
     record Listed(long id, byte[] credentialId, String label, Instant createdAt) {}
 
-    private record StoredPasskey(long id, byte[] credential, long signCount, Person person) {}
+    private record StoredPasskey(long id, byte[] credential, long signCount, boolean isDoubted, Person person) {}
 
     Passkeys(final AccountsContext context, final PeopleDatabase database, final SecurityNotifier notifier) {
         this.page = URI.create(context.publicUrl());
@@ -155,8 +155,32 @@ final class Passkeys {
         });
     }
 
-    /** Verifies a WebAuthn assertion and returns the owner of the passkey. */
+    /** Verifies a WebAuthn assertion that is to log in without a password, and returns the owner of the passkey. */
     Person check(final JsonNode signed) {
+        final StoredPasskey known = verify(signed);
+        // A restore or an undo link locks a log-in by removing its password.
+        if (known.person().passwordHash() == null) {
+            throw new RequestRefusal(401, "WRONG_PASSKEY", "this log-in is locked: reset your password");
+        }
+        if (known.isDoubted()) {
+            throw new RequestRefusal(
+                    401, "WRONG_PASSKEY", "the exchange was restored: log in once with your password and this passkey");
+        }
+        return known.person();
+    }
+
+    /** Verifies the WebAuthn assertion of a user who has a session or has given the password. */
+    void requireAsSecondFactor(final Person person, final JsonNode signed) {
+        final StoredPasskey known = verify(signed);
+        if (known.person().id() != person.id()) {
+            throw new RequestRefusal(401, "UNKNOWN_PASSKEY", "this is a passkey of another account");
+        }
+        if (known.isDoubted()) {
+            database.change("UPDATE passkey SET is_doubted = false WHERE passkey_id = ?", known.id());
+        }
+    }
+
+    private StoredPasskey verify(final JsonNode signed) {
         final AuthenticationData data = read(() -> manager.parseAuthenticationResponseJSON(signed.toString()));
         final StoredPasskey known = find(data.getCredentialId());
         try {
@@ -181,14 +205,15 @@ final class Passkeys {
                 "UPDATE passkey SET sign_count = ? WHERE passkey_id = ?",
                 data.getAuthenticatorData().getSignCount(),
                 known.id());
-        return known.person();
+        return known;
     }
 
     private StoredPasskey find(final byte[] credentialId) {
         final StoredPasskey known = database.find(
-                Person.COLUMNS + ", passkey_id, credential, sign_count FROM person JOIN passkey USING (person_id)"
-                        + " WHERE credential_id = ?",
-                row -> new StoredPasskey(row.getLong(6), row.getBytes(7), row.getLong(8), Person.read(row)),
+                Person.COLUMNS + ", passkey_id, credential, sign_count, is_doubted FROM person"
+                        + " JOIN passkey USING (person_id) WHERE credential_id = ?",
+                row -> new StoredPasskey(
+                        row.getLong(6), row.getBytes(7), row.getLong(8), row.getBoolean(9), Person.read(row)),
                 credentialId == null ? new byte[0] : credentialId);
         if (known == null) {
             throw new RequestRefusal(

@@ -84,6 +84,7 @@ final class SupportWorker implements AutoCloseable {
 
     /** Starts processing requests. Withdrawal and webhook notifications run on the same thread. */
     SupportWorker start(final WithdrawalMail withdrawals) {
+        schedule(new LockedLogins(context, database, mails)::doNext);
         schedule(withdrawals::queueNext);
         schedule(new DisabledWebhooks(context, database, mails)::queueNext);
         schedule(() -> database.run(this::announce));

@@ -379,6 +379,11 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
 
+    /** Whether an operator may set a sub-account's limits, as a recovery does on behalf of the master. */
+    public final boolean letsOperatorsLimitSubAccounts() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
     /** Whether a market order also stays within one protection band of its instrument's reference price. */
     public final boolean hasReferencePrices() {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;

@@ -93,7 +93,8 @@ public final class WithdrawalPauses {
         }
     }
 
-    private static boolean pause(
+    /** Begins either kind of pause. The account is that of {@link Pause}. */
+    public static boolean pause(
             final Connection connection, final String asset, final BigDecimal shortfall, final Long account)
             throws SQLException {
         final Pause pause = Sql.find(connection, PAUSE, WithdrawalPauses::read, asset, shortfall, account);

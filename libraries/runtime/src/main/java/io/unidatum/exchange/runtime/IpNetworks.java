@@ -3,8 +3,12 @@ package io.unidatum.exchange.runtime;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An allowlist of IP addresses and networks, such as {@code 203.0.113.7,2001:db8::/48}. Immutable.
@@ -46,6 +50,28 @@ public record IpNetworks(List<Network> all) {
     /** Reads a setting; see {@link #parse}. */
     public static IpNetworks of(final String text) {
         return parse(text);
+    }
+
+    /** Returns the allowlist of the addresses that two allowlists both allow; nothing if there is no such address. */
+    public static Optional<String> intersection(final String one, final String other) {
+        if (one.isBlank() || other.isBlank() || one.equals(other)) {
+            return Optional.of(one.isBlank() ? other : one);
+        }
+        final Set<String> common = new LinkedHashSet<>(entriesWithin(one, parse(other)));
+        common.addAll(entriesWithin(other, parse(one)));
+        return common.isEmpty() ? Optional.empty() : Optional.of(String.join(",", common));
+    }
+
+    /** Two CIDR blocks overlap only if one of them contains the other. */
+    private static List<String> entriesWithin(final String text, final IpNetworks outer) {
+        return Stream.of(text.split(","))
+                .map(String::strip)
+                .filter(entry -> outer.covers(network(entry)))
+                .toList();
+    }
+
+    private boolean covers(final Network inner) {
+        return all.stream().anyMatch(outer -> outer.prefix() <= inner.prefix() && outer.contains(inner.address()));
     }
 
     private static Network network(final String text) {

@@ -270,7 +270,10 @@ class RestoreOfEverythingTest {
         commands.forEach(words -> SharedExchange.admin(exchange, words));
 
         assertThat(exchange.run(0, "settlement", "adopt")).contains("Nothing is paid until");
-        assertThat(report).contains("delist DEC/BTC", "status ETH/USD post-only", "--announced");
+        assertThat(report).contains("status ETH/USD post-only", "--announced");
+        assertThat(report).as("applied again").doesNotContain("delist DEC/BTC", "set-account 1006", "account-limits");
+        assertThat(ledger.number("SELECT listing FROM instruments WHERE symbol = 'DEC/BTC'"))
+                .isEqualTo(3);
         assertThat(admin("deposit-instructions EUR")).contains("O'Brien's");
         custodian("POST", "deposits", "{\"id\":\"SEPA 7\",\"account\":\"1003\",\"asset\":\"EUR\",\"amount\":\"70\"}");
         final long owed = ledger.number("SELECT sum(available + held) FROM balances WHERE asset_id = 6");

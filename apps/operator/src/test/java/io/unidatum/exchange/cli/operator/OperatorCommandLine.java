@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator;
 import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
+import io.unidatum.exchange.cli.operator.admin.SettlementCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupKeyCommand;
 import io.unidatum.exchange.cli.operator.history.HistoryCommand;
 import io.unidatum.exchange.cli.operator.journal.JournalCommand;
@@ -30,6 +31,7 @@ public final class OperatorCommandLine {
             JournalCommand.class,
             LogsCommand.class,
             PromoteCommand.class,
+            SettlementCommand.class,
             StatusCommand.class);
 
     private OperatorCommandLine() {}

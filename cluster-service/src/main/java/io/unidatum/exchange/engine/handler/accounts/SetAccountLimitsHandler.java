@@ -80,12 +80,12 @@ public final class SetAccountLimitsHandler implements CommandHandler {
     }
 
     /**
-     * Checks that a change to a sub-account's limits comes from a master that may make it. Operators cannot set these
-     * limits, because the master could simply remove them.
+     * Checks that a change to a sub-account's limits comes from a master that may make it. An operator sets these
+     * limits only to repeat a master's change that a restore has lost.
      */
     private RejectReason checkMaster(final int master, final Command command) {
         if (command.role() != Role.GATEWAY) {
-            return RejectReason.MASTER_ACCOUNT_ONLY;
+            return state.letsOperatorsLimitSubAccounts() ? RejectReason.NONE : RejectReason.MASTER_ACCOUNT_ONLY;
         }
         if (state.accounts.isBlockedItself(master)) {
             return RejectReason.ACCOUNT_BLOCKED;

@@ -1,10 +1,18 @@
 package io.unidatum.exchange.apitests.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.accounts.AccountsContext;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
 /** The undo link of a security warning. */
@@ -63,6 +71,33 @@ abstract class PeopleUndoCases extends PeopleExchange {
                         .post(PEOPLE, "{\"email\":\"ann@gross.example\"}")
                         .code())
                 .isEqualTo("INVALID_DOMAIN");
+    }
+
+    @Test
+    void shouldCompleteTheLockOutOfARestore() throws IOException, SQLException {
+        final RestClient session = signUp("restored@example.com").here();
+        session.post(PEOPLE + "/addresses", "{\"label\":\"x\",\"asset\":\"DEC\",\"address\":\"" + ADDRESS + "\"}");
+        addPasskey("restored@example.com", "before the backup", 8);
+        final String own = "person_id = (SELECT person_id FROM people.person WHERE email = 'restored@example.com')";
+        try (MailServer server = new MailServer()) {
+            restartWithMail(server, database);
+
+            execute("UPDATE people.withdrawal_address SET good_from = 'infinity' WHERE " + own);
+            execute("INSERT INTO locked_logins SELECT account FROM people.person WHERE " + own);
+
+            assertThat(server.receive()).contains("To: restored@example.com", "Please reset your password");
+            try (Connection connection = database.getConnection()) {
+                assertThat(Sql.is(connection, "SELECT is_doubted FROM people.passkey WHERE " + own))
+                        .isTrue();
+            }
+            assertThat(Instant.parse(session.get(PEOPLE + "/addresses")
+                            .json()
+                            .at("/addresses/0/good_from")
+                            .asText()))
+                    .isCloseTo(Instant.now().plus(Duration.ofHours(2)), within(10, ChronoUnit.MINUTES));
+        } finally {
+            restart(AccountsContext.SHOW, database);
+        }
     }
 
     private static void addPasskey(final String email, final String label, final int daysAgo) throws SQLException {

@@ -63,8 +63,9 @@ final class ModelAccounts {
     void onSetLimits(final ModelCommand command) {
         final SetAccountLimitsDecoder d = command.read(new SetAccountLimitsDecoder());
         final ModelAccount account = rules.customer(command.account);
-        if (account.master != account) {
-            Rejected.when(command.role != Role.GATEWAY, RejectReason.MASTER_ACCOUNT_ONLY);
+        if (account.master != account && command.role != Role.GATEWAY) {
+            Rejected.when(state.encodingVersion < 14, RejectReason.MASTER_ACCOUNT_ONLY);
+        } else if (account.master != account) {
             Rejected.when(account.master.blocked, RejectReason.ACCOUNT_BLOCKED);
             Rejected.when(exchange.spending.keyOf(command.actor, account.master.id) != 0, RejectReason.SPENDING_LIMIT);
         }

@@ -12,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the restore command continues. The tests of hosts and containers run it on a real exchange. */
 class RestoreProcedureTest {
@@ -61,6 +63,18 @@ class RestoreProcedureTest {
         final String output = restore(Map.of("FAIL_AT", "--save-ledger"), "--postgres-only", "--start-over");
 
         assertThat(output.substring(output.indexOf("Restored PostgreSQL"))).contains("old database cannot be read");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, Trade, false", "15, ApiKeyChanged, true", "0, Trade, true", "unreadable, Trade, true"})
+    void shouldTellAdoptIfTheOldDatabaseLacksChangesOfPermissions(
+            final String ledger, final String lastEvent, final boolean isIncomplete) throws Exception {
+        Files.writeString(folder.resolve("postgres/sequence"), ledger);
+
+        final String output = restore(Map.of("FAIL_AT", "settlement", "LAST_EVENT", lastEvent));
+
+        assertThat(unfinishedRecord().resolve("ledger.sql")).hasContent(isIncomplete ? "--incomplete\n" : "\n");
+        assertThat(output.contains("lose their API keys and passwords")).isEqualTo(isIncomplete);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.backup.PostgresDump;
+import io.unidatum.exchange.cli.operator.journal.OldJournals;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.IoUtil;
 
 /**
@@ -36,6 +39,8 @@ final class RunRestore {
     private static final String RESTORING = "exchange_restoring";
     private static final String PREVIOUS = "exchange_before_restore";
     private static final String BACKUP_LINE = "Backup ";
+    private static final Pattern BACKUP_END = Pattern.compile("journal up to sequence (\\d+)");
+    private static final Pattern LEDGER_END = Pattern.compile("PostgreSQL is at sequence (\\d+)");
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private final RunOptions options;
@@ -153,16 +158,19 @@ final class RunRestore {
 
     /** The extracts of earlier restores stay in their database, because the ledger has lost what they list. */
     private void saveLosses() throws IOException, SQLException, InterruptedException {
-        Files.writeString(
-                record.resolve("lost.txt"),
-                run(exchange.command("restore", backup, "--compare-with-postgres"))
-                        .output());
+        final String lost = run(exchange.command("restore", backup, "--compare-with-postgres"))
+                .output();
+        Files.writeString(record.resolve("lost.txt"), lost);
         final Path script = record.resolve("ledger.sql");
-        final Outcome saved = run(exchange.command("restore", backup, "--save-ledger", script.toString()));
-        if (!saved.isSuccess()) {
-            console.line("Warning: the old database cannot be read: "
-                    + saved.output().strip());
-            return;
+        final List<Path> nodes = exchange.members().stream().map(this::live).toList();
+        final boolean isSaved = !OldJournals.hideChanges(nodes, sequence(LEDGER_END, lost), sequence(BACKUP_END, lost))
+                && run(exchange.command("restore", backup, "--save-ledger", script.toString()))
+                        .isSuccess();
+        if (!isSaved) {
+            console.line(
+                    "Warning: some lost changes cannot be read, so all customers lose their API keys and passwords.");
+            Files.deleteIfExists(script);
+            require("restore", backup, "--save-ledger", script.toString(), "--incomplete");
         }
         if (!exists(PREVIOUS)) {
             execute("postgres", "CREATE DATABASE " + PREVIOUS);
@@ -172,7 +180,7 @@ final class RunRestore {
 
     private void replaceNodes() throws IOException {
         for (final MemberEndpoints member : exchange.members()) {
-            final Path node = folder.root().resolve("node-" + member.memberId());
+            final Path node = live(member);
             if (Files.exists(node)) {
                 Files.move(node, record.resolve(node.getFileName() + ".before-restore"));
             }
@@ -209,6 +217,15 @@ final class RunRestore {
             options.postgres.server.host = exchange.host();
         }
         return options.postgres;
+    }
+
+    private static long sequence(final Pattern line, final String output) {
+        final Matcher found = line.matcher(output);
+        return found.find() ? Long.parseLong(found.group(1)) : 0;
+    }
+
+    private Path live(final MemberEndpoints member) {
+        return folder.root().resolve("node-" + member.memberId());
     }
 
     private Path staged(final MemberEndpoints member) {

@@ -13,6 +13,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetInstrumentStatusEncoder;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import picocli.CommandLine.Mixin;
@@ -110,9 +111,14 @@ abstract class AdminAction extends ClusterCommand {
      * @throws UserError if it is rejected or no result arrives.
      */
     static CommandResult apply(final OperatorClient client, final AdminRequest request) {
+        return accepted(client.send(request));
+    }
+
+    /** Waits for the result of a command that has been sent, and fails as {@link #apply} does. */
+    static CommandResult accepted(final CompletableFuture<CommandResult> sent) {
         final CommandResult result;
         try {
-            result = client.send(request).join();
+            result = sent.join();
         } catch (final CompletionException ex) {
             throw new UserError(String.valueOf(ex.getCause().getMessage()));
         }

@@ -4,6 +4,10 @@ import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.cli.operator.recovery.RestoredMarkets;
+import io.unidatum.exchange.cli.operator.recovery.RestoredTerms;
+import io.unidatum.exchange.cli.operator.recovery.RestoredTerms.Comparison;
+import io.unidatum.exchange.cli.operator.recovery.SpendingComparison;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
@@ -14,16 +18,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Lists the lost changes that are never applied automatically, because they give money or a permission, or change a
- * rule. Any of them may be the mistake, or the theft, that the restore is meant to undo.
+ * Lists the lost changes that are not applied automatically, because they give money or a permission, or change a fee
+ * or a setting. Any of them may be the mistake, or the theft, that the restore is meant to undo.
  *
  * @param changes the changes that the restored ledger may lack, oldest first.
  */
 record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
-    private static final String LISTING = "ListingChanged";
-
     /** Returns those that have not been repeated, in an order in which their commands work. */
     List<Repair> list() throws SQLException {
         final List<Repair> repairs = new ArrayList<>();
@@ -53,13 +56,16 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
     }
 
     private Optional<String> command(final RecordedChange change) throws SQLException {
-        if (change.is("SpendingLimitChanged")) {
+        if (change.isRepair() || concernsRevokedKey(change)) {
+            return Optional.empty();
+        }
+        if (change.is(RecordedChange.SPENDING_LIMIT)) {
             return spendingLimit(change);
         }
         if (!isMissing(change)) {
             return Optional.empty();
         }
-        if (change.is(LISTING)) {
+        if (change.is(RecordedChange.LISTING)) {
             final boolean isDelisted = ledger.latestLike(change)
                     .filter(restored -> restored.text("listing").equals(ListingState.DELISTED.name()))
                     .isPresent();
@@ -68,15 +74,28 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
         return Optional.of(RepairCommands.of(change) + (startsUnlisted(change) ? " --announced" : ""));
     }
 
+    /** A revocation is final, so no command could repeat such a change. */
+    private boolean concernsRevokedKey(final RecordedChange change) throws SQLException {
+        return (change.is(RecordedChange.API_KEY) || change.is(RecordedChange.SPENDING_LIMIT))
+                && ledger.latestLike(change.ofItsKey())
+                        .filter(key -> !key.flag("enabled"))
+                        .isPresent();
+    }
+
     /** A market whose listing follows must not open with its creation, because an open one cannot be announced. */
     private boolean startsUnlisted(final RecordedChange creation) {
         return creation.is("InstrumentCreated")
-                && changes.stream().anyMatch(other -> other.is(LISTING) && !differ(other, creation, "instrumentId"));
+                && changes.stream()
+                        .anyMatch(
+                                other -> other.is(RecordedChange.LISTING) && !differ(other, creation, "instrumentId"));
     }
 
     private boolean isMissing(final RecordedChange change) throws SQLException {
         return switch (change.event()) {
-            case RecordedChange.WITHDRAWAL, RecordedChange.LOST_WITHDRAWAL, RecordedChange.CANCEL -> false;
+            case RecordedChange.WITHDRAWAL,
+                    RecordedChange.LOST_WITHDRAWAL,
+                    RecordedChange.CANCEL,
+                    RecordedChange.ALL_HALTED -> false;
             case RecordedChange.DEPOSIT -> !change.flag("onChain") && !ledger.hasDeposit(change);
             // Dust that was moved to the house is back in its closed account, where reconciliation notes it.
             case RecordedChange.BALANCE ->
@@ -86,21 +105,35 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
             case RecordedChange.API_KEY ->
                 change.flag("enabled") && !CustomerKeys.isOwners(change) && grantsMore(change);
             case RecordedChange.PRINCIPAL -> change.flag("enabled") && grantsMore(change);
-            // Opening a market would override the restore's halt, and a timed status would lose its end.
-            case "InstrumentStatusChanged" ->
-                !change.text("status").equals("OPEN") && change.text("until").isEmpty() && !ledger.isSuperseded(change);
-            default -> !ledger.isSuperseded(change);
+            case RecordedChange.STATUS -> new RestoredMarkets(ledger).lacksStatus(change);
+            case RecordedChange.LISTING -> new RestoredMarkets(ledger).lacksListing(change);
+            case RecordedChange.INSTRUCTIONS ->
+                !ledger.isSuperseded(change)
+                        && !List.of("", ledger.instructions(change)).contains(change.text("text"));
+            // A master sets the limits of its sub-accounts.
+            case RecordedChange.ACCOUNT_LIMITS ->
+                change.account() < ReservedAccounts.FIRST_SUB_ACCOUNT && hasUnappliedPart(change);
+            default -> hasUnappliedPart(change);
         };
     }
 
+    private boolean hasUnappliedPart(final RecordedChange change) throws SQLException {
+        return !ledger.isSuperseded(change)
+                && compare(change).map(Comparison::grants).orElse(true);
+    }
+
     private boolean hasOtherTerms(final RecordedChange account) throws SQLException {
-        final RecordedChange restored = ledger.latestLike(account).orElse(null);
-        final List<String> limits = List.of("feeTier", "maxOpenOrders", "maxOrdersPerSecond");
-        if (restored == null) {
-            return limits.stream().anyMatch(limit -> account.number(limit) != 0);
+        final Comparison terms = compare(account).orElse(null);
+        if (terms == null) {
+            return Stream.of("feeTier", "maxOpenOrders", "maxOrdersPerSecond")
+                    .anyMatch(term -> account.number(term) != 0);
         }
-        return restored.time().isBefore(account.time())
-                && (!isActive(restored) || limits.stream().anyMatch(limit -> differ(restored, account, limit)));
+        final boolean isActive = terms.stricter().number("restoredStatus") == AccountStatus.ACTIVE.value();
+        return !ledger.isSuperseded(account) && (!isActive || terms.grants());
+    }
+
+    private Optional<Comparison> compare(final RecordedChange change) throws SQLException {
+        return new RestoredTerms(ledger, changes).compare(change);
     }
 
     /** The recovery's own revocation of a replaced secret or role is a later change, but does not repeat the grant. */
@@ -116,15 +149,13 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
     }
 
     private Optional<String> spendingLimit(final RecordedChange limit) throws SQLException {
-        if (ledger.isSuperseded(limit)) {
+        if (!new SpendingComparison(ledger, changes).grants(limit)) {
             return Optional.empty();
         }
-        final RecordedChange probe =
-                new RecordedChange(0, limit.time(), RecordedChange.API_KEY, limit.account(), limit.fields("apiKeyId"));
         final Optional<RecordedChange> lostKey = changes.stream()
                 .filter(key -> key.is(RecordedChange.API_KEY) && !differ(key, limit, "apiKeyId"))
                 .findAny();
-        return (lostKey.isPresent() ? lostKey : ledger.latestLike(probe))
+        return (lostKey.isPresent() ? lostKey : ledger.latestLike(limit.ofItsKey()))
                 .filter(key -> key.flag("enabled") && !CustomerKeys.isOwners(key))
                 .map(key -> RepairCommands.spendingLimit(limit, key));
     }

@@ -8,6 +8,8 @@ import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.ReplacedDatabase;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.cli.operator.recovery.StoredRestrictions;
+import io.unidatum.exchange.cli.operator.recovery.UnreadChanges;
 import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
 import io.unidatum.exchange.custody.WithdrawalClaims;
 import io.unidatum.exchange.ledger.held.RecoveryPause;
@@ -90,12 +92,16 @@ final class RecoveryRun {
         try (Connection connection = database.getConnection()) {
             Sql.execute(connection, LOCK);
             final RestoredLedger ledger = new RestoredLedger(connection);
+            final RepairSender sender = new RepairSender(client, dryRun, out);
+            final Lockout lockout = new Lockout(new UnreadChanges(ledger, previous), sender, this::journalEnd);
+            if (isTakeOver) {
+                lockout.waive();
+            }
             final List<ReplacedDatabase> replaced = prepare(ledger);
             if (!dryRun && ledger.hasClaims()) {
                 WithdrawalClaims.distrust(connection);
             }
             final List<RecordedChange> changes = ledger.changesOf(replaced);
-            final RepairSender sender = new RepairSender(client, dryRun, out);
             final Revocations revocations = new Revocations(ledger, sender, ownKey);
             final LostWithdrawals withdrawals = new LostWithdrawals(ledger, sender, revocations);
             final Set<Repair> ofLogins = new LinkedHashSet<>();
@@ -104,7 +110,14 @@ final class RecoveryRun {
                 new LostKeys(connection).keep(changes);
             }
             revocations.revoke(changes);
+            if (isTakeOver) {
+                // The ledger may have got its table for this only now.
+                lockout.waive();
+            } else {
+                lockout.runIfNeeded(replaced);
+            }
             for (final ReplacedDatabase each : replaced) {
+                new StoredRestrictions(ledger, each).apply(dryRun).forEach(sender::report);
                 ofLogins.addAll(new LoginComparison(ledger, each, sender::report).run(dryRun, revocations::block));
             }
             withdrawals.book(changes);
@@ -157,9 +170,7 @@ final class RecoveryRun {
                 open.add(each);
             }
         }
-        final boolean isRestored =
-                RecoveryPause.RESTORE.since(ledger.connection()).isPresent();
-        if (isRestored && open.isEmpty() || isTakeOver && all.isEmpty()) {
+        if (isTakeOver && all.isEmpty()) {
             out.println(Echo.warning("the lost changes cannot be read. Revoked keys and old passwords may work again,"
                     + " blocked accounts may be active, and withdrawals that a bank or custodian has paid may be open:"
                     + " see 'exchange manual backup#if-the-lost-changes-cannot-be-read'"));

@@ -26,7 +26,7 @@ final class RepairCommands {
                         "deposit-instructions",
                         change.text("asset"),
                         change.text("text").isEmpty() ? "--remove" : "--text=" + change.text("text"));
-            case "AccountLimitsChanged" ->
+            case RecordedChange.ACCOUNT_LIMITS ->
                 admin(
                         "account-limits",
                         change.account(),
@@ -34,7 +34,7 @@ final class RepairCommands {
                         "--max-order-quantity=" + change.decimal("maxOrderQuantity"),
                         "--max-order-notional=" + change.decimal("maxOrderNotional"),
                         "--max-position=" + change.decimal("maxPosition"));
-            case "WithdrawalRulesChanged" ->
+            case RecordedChange.WITHDRAWAL_RULES ->
                 admin(
                         "withdrawal-rules",
                         change.text("asset"),
@@ -109,14 +109,14 @@ final class RepairCommands {
                         "--lot=" + change.decimal("lotSize"),
                         "--max-quantity=" + change.decimal("maxOrderQuantity"),
                         "--protection-band=" + change.text("protectionBand"));
-            case "InstrumentTermsChanged" ->
+            case RecordedChange.MARKET_TERMS ->
                 admin(
                         "instrument-terms",
                         market,
                         "--tick=" + change.decimal("tickSize"),
                         "--lot=" + change.decimal("lotSize"),
                         "--min-notional=" + change.decimal("minNotional"));
-            case "InstrumentRulesChanged" ->
+            case RecordedChange.MARKET_RULES ->
                 admin(
                         "instrument-rules",
                         market,
@@ -125,7 +125,7 @@ final class RepairCommands {
                         "--collar=" + change.text("collar"),
                         "--halt=" + duration(change, "haltDurationNs"),
                         "--auction=" + duration(change, "auctionDurationNs"));
-            case "InstrumentStatusChanged" ->
+            case RecordedChange.STATUS ->
                 admin("status", market, word(change, "status"), option("--reason=", change.text("reason")));
             case "MarketFeesChanged" ->
                 change.flag("enabled")

@@ -2,15 +2,21 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
+import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.io.PrintWriter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Sends the commands of a recovery, reports their effects, and collects what is left for the operator. */
 final class RepairSender {
+    private static final int MAX_IN_FLIGHT = 32;
+
     private final OperatorClient client;
     private final boolean dryRun;
     private final PrintWriter out;
@@ -48,6 +54,23 @@ final class RepairSender {
         }
         report(effect);
         return Optional.empty();
+    }
+
+    /** Sends many commands without waiting for each, and reports their effect. Any failure ends the recovery. */
+    void sendAll(final String effect, final List<AdminRequest> requests) {
+        final Deque<CompletableFuture<CommandResult>> inFlight = new ArrayDeque<>();
+        for (final AdminRequest request : dryRun ? List.<AdminRequest>of() : requests) {
+            inFlight.add(client.send(request));
+            if (inFlight.size() == MAX_IN_FLIGHT) {
+                AdminAction.accepted(inFlight.remove());
+            }
+        }
+        inFlight.forEach(AdminAction::accepted);
+        report(effect);
+    }
+
+    boolean isDryRun() {
+        return dryRun;
     }
 
     void report(final String effect) {

@@ -4,15 +4,19 @@ import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
+import io.unidatum.exchange.cli.operator.recovery.RestoredTerms;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.runtime.IpNetworks;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Applies again the lost changes that took a permission away. It never grants one, because the change may be a thief's.
@@ -21,10 +25,12 @@ import java.util.Locale;
  * @param ownKey the public key of the restoring operator, in hex.
  */
 record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
-    private static final String REASON = "applied again after a restore";
+    static final String REASON = "applied again after a restore";
 
-    /** Revokes API keys and roles, and blocks accounts. */
+    /** Applies the {@link Restrictions}, revokes API keys and roles, and blocks accounts. */
     void revoke(final List<RecordedChange> changes) throws SQLException {
+        // The command for an account's limits repeats its restored status, so it must precede a block.
+        new Restrictions(ledger, sender, this, changes).apply();
         for (final RecordedChange change : changes) {
             if (change.is(RecordedChange.ACCOUNT)) {
                 if (lacksStatus(change, AccountStatus.BLOCKED)) {
@@ -70,6 +76,11 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
         set(key, false, 0, "");
     }
 
+    /** Returns the command that revokes a key, given its last change. */
+    static AdminRequest revocation(final RecordedChange key) {
+        return request(keyOf(key, (int) key.number("permissions")), false, 0, "");
+    }
+
     private boolean lacksStatus(final RecordedChange account, final AccountStatus status) throws SQLException {
         return account.text("status").equals(status.name())
                 && ledger.hasAccount(account.account())
@@ -85,25 +96,28 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
     }
 
     private void restrictKey(final RecordedChange restored, final RecordedChange lost) {
+        final Optional<String> networks = IpNetworks.intersection(restored.text("networks"), lost.text("networks"))
+                .filter(text -> text.length() <= SetApiKeyEncoder.networksLength());
+        final long expireTime = RestoredTerms.lowerLimit(restored.number("expireTime"), lost.number("expireTime"));
         // A new generation has replaced the secret, so the restored secret was revoked.
         final boolean isEnabled = restored.flag("enabled")
                 && lost.flag("enabled")
+                && networks.isPresent()
                 && lost.number("generation") == restored.number("generation");
         final int permissions = (int) (restored.number("permissions") & lost.number("permissions"));
         // A disabled key without permissions tells the accounts service to erase the owner of a closed account.
         final boolean hasFewerPermissions =
                 permissions != restored.number("permissions") && (isEnabled || permissions == 0);
-        if (isEnabled != restored.flag("enabled") || hasFewerPermissions) {
-            set(
-                    new CustomerKeys.Key(
-                            restored.number("apiKeyId"),
-                            restored.account(),
-                            restored.number("generation"),
-                            permissions),
-                    isEnabled,
-                    restored.number("expireTime"),
-                    restored.text("networks"));
+        final boolean hasStricterTerms = isEnabled
+                && (expireTime != restored.number("expireTime")
+                        || !networks.get().equals(restored.text("networks")));
+        if (isEnabled != restored.flag("enabled") || hasFewerPermissions || hasStricterTerms) {
+            set(keyOf(restored, permissions), isEnabled, expireTime, networks.orElse(restored.text("networks")));
         }
+    }
+
+    private static CustomerKeys.Key keyOf(final RecordedChange key, final int permissions) {
+        return new CustomerKeys.Key(key.number("apiKeyId"), key.account(), key.number("generation"), permissions);
     }
 
     private void set(
@@ -112,18 +126,23 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
                 "API key " + key.id() + " of account " + key.account() + " is "
                         + (isEnabled ? "restricted again" : "revoked"),
                 Repair.admin("api-key", key.account(), "--id=" + key.id(), "--disable"),
-                commands -> commands.account(key.account())
-                        .setApiKey()
-                        .apiKeyId(key.id())
-                        .generation(key.generation())
-                        .enabled(isEnabled ? BooleanType.TRUE : BooleanType.FALSE)
-                        .expireTime(expireTime)
-                        .networks(networks)
-                        .permissions()
-                        .clear()
-                        .read((key.permissions() & RecordedChange.MAY_READ) != 0)
-                        .trade((key.permissions() & RecordedChange.MAY_TRADE) != 0)
-                        .withdraw((key.permissions() & RecordedChange.MAY_WITHDRAW) != 0));
+                request(key, isEnabled, expireTime, networks));
+    }
+
+    private static AdminRequest request(
+            final CustomerKeys.Key key, final boolean isEnabled, final long expireTime, final String networks) {
+        return commands -> commands.account(key.account())
+                .setApiKey()
+                .apiKeyId(key.id())
+                .generation(key.generation())
+                .enabled(isEnabled ? BooleanType.TRUE : BooleanType.FALSE)
+                .expireTime(expireTime)
+                .networks(networks)
+                .permissions()
+                .clear()
+                .read((key.permissions() & RecordedChange.MAY_READ) != 0)
+                .trade((key.permissions() & RecordedChange.MAY_TRADE) != 0)
+                .withdraw((key.permissions() & RecordedChange.MAY_WITHDRAW) != 0);
     }
 
     private void restrictPrincipal(final RecordedChange restored, final RecordedChange lost) {

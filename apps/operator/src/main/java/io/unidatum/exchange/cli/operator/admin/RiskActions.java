@@ -8,12 +8,14 @@ import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.LimitsView;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.Side;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsEncoder;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -76,6 +78,10 @@ final class RiskActions {
 
         @Override
         void run(final OperatorClient client) {
+            if (account >= ReservedAccounts.FIRST_SUB_ACCOUNT) {
+                // Its master could remove these limits.
+                throw Rejects.error(RejectReason.MASTER_ACCOUNT_ONLY);
+            }
             if (remove && symbol == null) {
                 throw new UserError("give the instrument whose limits to remove with --instrument");
             }

@@ -19,7 +19,6 @@ import io.unidatum.exchange.node.backup.BackupManifest;
 import io.unidatum.exchange.node.backup.BackupRestore;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +132,12 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
                     "Only write, as SQL, what 'settlement adopt' will need of the database that is to be replaced")
     private Path ledgerScript;
 
+    @Option(
+            names = "--incomplete",
+            description = "With --save-ledger: the database cannot be read, or lacks changes that only the old nodes "
+                    + "have. 'settlement adopt' will then lock all customers out")
+    private boolean isIncomplete;
+
     @Override
     public Integer call() throws InterruptedException {
         LogConfigurator.level(data.logLevel);
@@ -179,6 +184,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         }
         if (acceptsEarlierDatabase && !checkOnly) {
             throw new UserError("--earlier-postgres needs --check");
+        }
+        if (isIncomplete && ledgerScript == null) {
+            throw new UserError("--incomplete needs --save-ledger");
         }
         if (until != null && postgresTarget == null) {
             throw new UserError("--until needs --postgres-to");
@@ -255,11 +263,12 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         } else if (Files.size(ledgerScript) > 0) {
             throw new UserError(ledgerScript + " exists, and may be all that is left of a ledger: name a new file");
         }
-        try (PrintWriter script = new PrintWriter(Files.newBufferedWriter(ledgerScript))) {
-            new PreviousLedger(postgres.connections(data, "exchange-restore")).save(script, backupSequence());
-            if (script.checkError()) {
-                throw new IOException(ledgerScript + " cannot be written");
-            }
+        final PreviousLedger old = new PreviousLedger(postgres.connections(data, "exchange-restore"));
+        if (isIncomplete) {
+            old.saveIncomplete(ledgerScript, backupSequence())
+                    .ifPresent(ex -> out().println("Warning: the old database cannot be read: " + ex.getMessage()));
+        } else {
+            old.save(ledgerScript, backupSequence());
         }
         return 0;
     }

@@ -11,22 +11,38 @@ final class ChangeQueries {
             SELECT asset_id FROM network_payouts JOIN withdrawals USING (withdrawal_id)
             UNION SELECT asset_id FROM assets WHERE name = 'DEC' AND EXISTS (SELECT FROM settlement_control)""";
 
+    /** Whether a row of {@code admin_audit} is a restriction that a recovery has sent. */
+    static final String IS_REPAIR =
+            "starts_with(encode(uuid_send(request_id), 'hex'), '%x')".formatted(RecordedChange.REPAIR_REQUESTS);
+
+    /** Whether such a row is neither that, nor something that the exchange has done by itself. */
+    static final String IS_DECISION = "request_id <> '00000000-0000-0000-0000-000000000000' AND NOT " + IS_REPAIR;
+
+    /** The author of the deposit instructions that a recovery has removed. */
+    static final String RECOVERY = "(recovery)";
+
     /**
      * Selects the columns of {@link RecordedChange} for all that has happened after the sequence {@code %1$s}. It
-     * leaves out the events whose loss is harmless, those that the exchange repeats by itself, and a status that came
+     * leaves out the events whose loss is harmless, those that the exchange repeats by itself, and a halt that came
      * with other events, as that of all markets does. Newer columns are read as JSON, because the database of an
      * earlier release lacks them.
      */
     private static final String EVENTS = """
             WITH chain_assets AS (%2$s)
-            SELECT sequence, occurred_at, event, account_id, details FROM admin_audit a
-            WHERE sequence > %1$s
+            SELECT sequence, occurred_at, event, account_id, details || jsonb_build_object('isRepair', %3$s) AS details
+            FROM admin_audit a WHERE sequence > %1$s
               AND event NOT IN ('GenesisApplied', 'StateHashRecorded', 'ConnectionChanged', 'DeadManTimerSet',
                 'MakerProtectionChanged', 'FeeTierEarned', 'JournalSpaceChanged', 'SubAccountChanged')
               AND (request_id <> '00000000-0000-0000-0000-000000000000'
                 OR event NOT IN ('InstrumentStatusChanged', 'ListingChanged'))
-              AND (event <> 'InstrumentStatusChanged' OR NOT EXISTS (SELECT FROM admin_audit b
-                WHERE b.sequence > %1$s AND b.sequence <> a.sequence AND b.request_id = a.request_id))
+              AND (event <> 'InstrumentStatusChanged' OR details ->> 'status' <> 'HALTED'
+                OR NOT EXISTS (SELECT FROM admin_audit b
+                  WHERE b.sequence > %1$s AND b.sequence <> a.sequence AND b.request_id = a.request_id))
+            UNION ALL
+            (SELECT sequence, occurred_at, 'AllHalted', NULL, '{}' FROM admin_audit
+              WHERE sequence > %1$s AND event = 'InstrumentStatusChanged'
+                AND NOT EXISTS (SELECT FROM instruments WHERE status <> 2 OR status_until IS NOT NULL)
+              ORDER BY sequence DESC LIMIT 1)
             UNION ALL
             SELECT sequence, credited_at, 'Deposit', account_id, jsonb_build_object(
               'id', encode(deposit_id, 'hex'), 'assetId', asset_id, 'amount', amount::text,
@@ -53,8 +69,8 @@ final class ChangeQueries {
     /** The latest deposit instructions of each asset, as a {@link RecordedChange}. */
     static final String INSTRUCTIONS = """
             SELECT DISTINCT ON (asset_id) 0::bigint, changed_at, 'DepositInstructions', NULL::bigint,
-              jsonb_build_object('assetId', asset_id, 'text', text) AS details
-            FROM deposit_instruction_changes ORDER BY asset_id, change_id DESC""";
+              jsonb_build_object('assetId', asset_id, 'text', text, 'isRepair', author = '%s') AS details
+            FROM deposit_instruction_changes ORDER BY asset_id, change_id DESC""".formatted(RECOVERY);
 
     /** All withdrawals that earlier recoveries have found lost, since a backup may be older than those recoveries. */
     private static final String LOST_WITHDRAWALS = """
@@ -73,6 +89,10 @@ final class ChangeQueries {
               AS details
             FROM (%s) changes""";
 
+    /** The hash of the row {@code a} of {@code people.withdrawal_address}. */
+    static final String ADDRESS_HASH =
+            "encode(sha256(convert_to(concat_ws(' ', asset, address, to_jsonb(a) ->> 'beneficiary'), 'UTF8')), 'hex')";
+
     /** Hashes show a change, but cannot be copied, and keep secrets and personal data out of a restore's record. */
     static final String LOGINS = """
             SELECT account AS account_id, jsonb_build_object(
@@ -83,12 +103,12 @@ final class ChangeQueries {
                 WHERE person_id = p.person_id ORDER BY 1),
               'codes', ARRAY(SELECT encode(sha256(code_hash), 'hex') FROM people.recovery_code
                 WHERE person_id = p.person_id ORDER BY 1),
-              'addresses', ARRAY(SELECT encode(sha256(convert_to(
-                  concat_ws(' ', asset, address, to_jsonb(a) ->> 'beneficiary'), 'UTF8')), 'hex')
-                FROM people.withdrawal_address a WHERE person_id = p.person_id ORDER BY 1),
+              'addresses', ARRAY(SELECT %1$s FROM people.withdrawal_address a WHERE person_id = p.person_id ORDER BY 1),
+              'goodFrom', (SELECT jsonb_object_agg(%1$s, extract(epoch FROM good_from)::text)
+                FROM people.withdrawal_address a WHERE person_id = p.person_id),
               'bookEnds', (SELECT extract(epoch FROM coalesce(ends_at, 'infinity'))::text FROM people.address_book
                 WHERE person_id = p.person_id)) AS details
-            FROM people.person p WHERE account IS NOT NULL""";
+            FROM people.person p WHERE account IS NOT NULL""".formatted(ADDRESS_HASH);
 
     private ChangeQueries() {}
 
@@ -107,7 +127,7 @@ final class ChangeQueries {
         final String instructions =
                 hasTable(connection, "deposit_instruction_changes") ? "UNION ALL (" + INSTRUCTIONS + ")" : "";
         final String lost = hasTable(connection, "lost_withdrawals") ? " UNION ALL " + LOST_WITHDRAWALS : "";
-        return WITH_NAMES.formatted(EVENTS.formatted(after, CHAIN_ASSETS) + instructions + lost);
+        return WITH_NAMES.formatted(EVENTS.formatted(after, CHAIN_ASSETS, IS_REPAIR) + instructions + lost);
     }
 
     static boolean hasTable(final Connection connection, final String name) throws SQLException {

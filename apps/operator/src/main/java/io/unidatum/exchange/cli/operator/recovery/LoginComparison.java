@@ -21,8 +21,6 @@ import java.util.stream.StreamSupport;
  * withdrawal address that was removed stops working again. Not thread safe.
  */
 public final class LoginComparison {
-    private static final String IS_COMPARED =
-            "SELECT EXISTS (SELECT FROM replaced_databases WHERE ended_at = ? AND logins_compared_at IS NOT NULL)";
     private static final String COMPARED = """
             INSERT INTO replaced_databases (ended_at, logins_compared_at) VALUES (?, clock_timestamp())
             ON CONFLICT (ended_at) DO UPDATE SET logins_compared_at = excluded.logins_compared_at""";
@@ -43,6 +41,11 @@ public final class LoginComparison {
              AND NOT EXISTS (SELECT FROM (VALUES (to_jsonb(a) ->> 'beneficiary'), (NULL)) AS b (name)
               WHERE encode(sha256(convert_to(concat_ws(' ', asset, address, b.name), 'UTF8')), 'hex') = ANY (?))
             """;
+
+    /** An address that was removed and added again had begun to wait anew. */
+    private static final String DELAY_ADDRESSES =
+            "UPDATE people.withdrawal_address a SET good_from =" + " greatest(good_from, to_timestamp((?::jsonb ->> "
+                    + ChangeQueries.ADDRESS_HASH + ")::float8)) WHERE " + OWNER;
 
     private static final String KEEP_BOOK = """
             INSERT INTO people.address_book AS b (person_id, ends_at)
@@ -91,7 +94,7 @@ public final class LoginComparison {
      * @return what is left for the operator.
      */
     public List<Repair> run(final boolean dryRun, final LongConsumer block) throws SQLException {
-        final boolean isFirst = !Sql.is(restored, IS_COMPARED, replaced.endedAt());
+        final boolean isFirst = !new RestoredLedger(restored).isCompared(replaced);
         if (replaced.hasLogins() && ChangeQueries.hasLogins(restored)) {
             replaced.eachLogin(logins -> {
                 final Map<Long, JsonNode> own = restoredLogins(logins.keySet());
@@ -154,6 +157,10 @@ public final class LoginComparison {
         Sql.change(restored, SPOIL_PASSKEYS, account, login.latest("passkeys"));
         Sql.change(restored, REMOVE_CODES, account, login.latest("codes"));
         Sql.change(restored, REMOVE_ADDRESSES, account, login.latest("addresses"));
+        if (login.differsIn("goodFrom") && login.replaced().hasNonNull("goodFrom")) {
+            Sql.change(
+                    restored, DELAY_ADDRESSES, login.replaced().get("goodFrom").toString(), account);
+        }
         if (login.differsIn("bookEnds") && login.replaced().hasNonNull("bookEnds")) {
             Sql.change(restored, KEEP_BOOK, login.replaced().get("bookEnds").asText(), account);
         }

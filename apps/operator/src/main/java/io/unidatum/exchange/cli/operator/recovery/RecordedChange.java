@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 
 /**
  * A change as a ledger has recorded it. Most are rows of {@code admin_audit}, and the others have the same form.
@@ -31,11 +33,27 @@ public record RecordedChange(long sequence, Instant time, String event, long acc
     public static final String BALANCE = "BalanceChanged";
     public static final String CANCEL = "WithdrawalCancelRequested";
     public static final String PRINCIPAL = "PrincipalChanged";
+    public static final String SPENDING_LIMIT = "SpendingLimitChanged";
+    public static final String ACCOUNT_LIMITS = "AccountLimitsChanged";
+    public static final String WITHDRAWAL_RULES = "WithdrawalRulesChanged";
+    public static final String MARKET_RULES = "InstrumentRulesChanged";
+    public static final String MARKET_TERMS = "InstrumentTermsChanged";
+    public static final String STATUS = "InstrumentStatusChanged";
+    public static final String LISTING = "ListingChanged";
+
+    /** The replaced database has ended with every market halted. */
+    public static final String ALL_HALTED = "AllHalted";
+
+    /** The upper half of the request id of each restriction that a recovery sends. It is "RECOVERY" in ASCII. */
+    public static final long REPAIR_REQUESTS = 0x5245434f56455259L;
 
     // The bits of an API key's field "permissions".
     public static final int MAY_READ = 1;
     public static final int MAY_TRADE = 1 << 1;
     public static final int MAY_WITHDRAW = 1 << 2;
+
+    static final Comparator<RecordedChange> OLDEST_FIRST =
+            Comparator.comparing(RecordedChange::time).thenComparing(RecordedChange::sequence);
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -55,6 +73,29 @@ public record RecordedChange(long sequence, Instant time, String event, long acc
 
     public boolean is(final String name) {
         return event.equals(name);
+    }
+
+    /** Whether a recovery has made this change, to apply the restricting part of a lost one. */
+    public boolean isRepair() {
+        return flag("isRepair");
+    }
+
+    boolean isAfter(final RecordedChange other) {
+        return OLDEST_FIRST.compare(this, other) > 0;
+    }
+
+    RecordedChange with(final JsonNode fields) {
+        return new RecordedChange(sequence, time, event, account, fields);
+    }
+
+    /** Returns a simultaneous change of the key to which this change refers, for looking that key up. */
+    public RecordedChange ofItsKey() {
+        return new RecordedChange(sequence, time, API_KEY, account, fields("apiKeyId"));
+    }
+
+    /** Returns a simultaneous change of the status of this change's account. */
+    public RecordedChange ofItsAccount(final AccountStatus status) {
+        return new RecordedChange(sequence, time, ACCOUNT, account, fields().put("status", status.name()));
     }
 
     /** Returns a field as text; empty if it is missing or null. */
@@ -84,7 +125,7 @@ public record RecordedChange(long sequence, Instant time, String event, long acc
             case LOST_WITHDRAWAL -> fields("id", "asset", "amount", "state", "requestId");
             case BALANCE -> fields("kind", "assetId", "amount", "reason");
             // The restore itself halts every market, which must not count as a repetition.
-            case "InstrumentStatusChanged" -> fields("instrumentId", "reason");
+            case STATUS -> fields("instrumentId", "reason");
             default -> fields("apiKeyId", "publicKey", "assetId", "instrumentId", "feeTier", "consumer");
         };
     }

@@ -8,8 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import javax.sql.DataSource;
 
@@ -41,6 +43,7 @@ public record ReplacedDatabase(
             CREATE TABLE IF NOT EXISTS saved_changes (ended_at timestamptz, sequence bigint, occurred_at timestamptz,
                 event text, account_id bigint, details jsonb);
             CREATE TABLE IF NOT EXISTS saved_logins (ended_at timestamptz, account_id bigint, details jsonb);
+            CREATE TABLE IF NOT EXISTS saved_restrictions (ended_at timestamptz, kind text, details jsonb);
             """;
     /** The rows of an extract belong together by {@code now()}, which does not change within a transaction. */
     private static final String INSERTS =
@@ -52,26 +55,42 @@ public record ReplacedDatabase(
         void accept(Map<Long, JsonNode> logins) throws SQLException;
     }
 
+    /** Reads from a database; null stands for nothing. */
+    @FunctionalInterface
+    interface Reader<T> {
+        T read(Connection connection) throws SQLException;
+    }
+
     /** Returns the replaced databases that a database is or holds, oldest first. It need not exist. */
     public static List<ReplacedDatabase> in(final DataSource database) throws SQLException {
+        return read(database, connection -> list(database, connection)).orElse(List.of());
+    }
+
+    private static List<ReplacedDatabase> list(final DataSource database, final Connection connection)
+            throws SQLException {
+        final boolean isExtract = ChangeQueries.hasTable(connection, "saved_databases");
+        if (!isExtract && !ChangeQueries.hasChanges(connection)) {
+            return List.of();
+        }
+        return Sql.list(
+                connection,
+                isExtract ? EXTRACTS : WHOLE,
+                row -> new ReplacedDatabase(
+                        database,
+                        isExtract,
+                        row.getTimestamp(1).toInstant(),
+                        row.getLong(2),
+                        row.getTimestamp(3).toInstant(),
+                        row.getBoolean(4)));
+    }
+
+    /** Reads from a database that need not exist. */
+    static <T> Optional<T> read(final DataSource database, final Reader<T> reader) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            final boolean isExtract = ChangeQueries.hasTable(connection, "saved_databases");
-            if (!isExtract && !ChangeQueries.hasChanges(connection)) {
-                return List.of();
-            }
-            return Sql.list(
-                    connection,
-                    isExtract ? EXTRACTS : WHOLE,
-                    row -> new ReplacedDatabase(
-                            database,
-                            isExtract,
-                            row.getTimestamp(1).toInstant(),
-                            row.getLong(2),
-                            row.getTimestamp(3).toInstant(),
-                            row.getBoolean(4)));
+            return Optional.ofNullable(reader.read(connection));
         } catch (final SQLException ex) {
             if (NO_SUCH_DATABASE.equals(ex.getSQLState())) {
-                return List.of();
+                return Optional.empty();
             }
             throw ex;
         }
@@ -98,6 +117,9 @@ public record ReplacedDatabase(
                 ChangeQueries.changes(connection, after));
         if (ChangeQueries.hasLogins(connection)) {
             save(connection, script, "saved_logins", List.of("account_id", "details"), ChangeQueries.LOGINS);
+        }
+        for (final String query : restrictionQueries(connection, after)) {
+            save(connection, script, "saved_restrictions", List.of("kind", "details"), query);
         }
     }
 
@@ -141,6 +163,30 @@ public record ReplacedDatabase(
             });
         }
         consumer.accept(logins);
+    }
+
+    /** Passes on the rows of each {@link StoredRestriction}. The extract of an earlier release has none. */
+    void eachRestriction(final long after, final Sql.RowConsumer consumer) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            connection.setAutoCommit(false);
+            if (!isExtract) {
+                for (final String query : restrictionQueries(connection, after)) {
+                    stream(connection, query, consumer);
+                }
+            } else if (ChangeQueries.hasTable(connection, "saved_restrictions")) {
+                stream(connection, "SELECT kind, details FROM saved_restrictions" + ofThisExtract(), consumer);
+            }
+        }
+    }
+
+    private static List<String> restrictionQueries(final Connection connection, final long after) throws SQLException {
+        final List<String> queries = new ArrayList<>();
+        for (final StoredRestriction kind : StoredRestriction.values()) {
+            if (kind.existsIn(connection)) {
+                queries.add(kind.query(after));
+            }
+        }
+        return queries;
     }
 
     private String ofThisExtract() {

@@ -7,7 +7,6 @@ import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +61,16 @@ public record RestoredLedger(Connection connection) {
                 AND EXISTS (SELECT FROM withdrawals paid WHERE paid.asset_id = w.asset_id AND paid.state = 2))
             ORDER BY withdrawal_id""".formatted(ChangeQueries.CHAIN_ASSETS);
 
-    private static final Comparator<RecordedChange> OLDEST_FIRST =
-            Comparator.comparing(RecordedChange::time).thenComparing(RecordedChange::sequence);
+    private static final String IS_COMPARED =
+            "SELECT EXISTS (SELECT FROM replaced_databases WHERE ended_at = ? AND logins_compared_at IS NOT NULL)";
+    private static final String REMOVE_INSTRUCTIONS =
+            "INSERT INTO deposit_instruction_changes (asset_id, author) VALUES (?, ?)";
+
+    /** Statements that belong into one transaction. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws SQLException;
+    }
 
     /** Whether a ledger adapter has created the tables that a recovery needs. */
     public boolean isMigrated() throws SQLException {
@@ -97,7 +104,8 @@ public record RestoredLedger(Connection connection) {
 
     /**
      * Returns the changes that this ledger may lack, oldest first. Of several changes of one thing, only the last is
-     * returned. The debits of earlier recoveries are left out, because their withdrawals are debited again.
+     * returned, and a later repair of it. The debits of earlier recoveries are left out, because their
+     * withdrawals are debited again.
      */
     public List<RecordedChange> changesOf(final List<ReplacedDatabase> replaced) throws SQLException {
         final Map<List<Object>, RecordedChange> latest = new HashMap<>();
@@ -107,10 +115,20 @@ public record RestoredLedger(Connection connection) {
                 final List<Object> key = key(change);
                 // Equal adjustments in one database add up. Those in a later one are the repairs of the earlier ones.
                 final int number = change.is(RecordedChange.BALANCE) ? repetitions.merge(key, 1, Integer::sum) : 0;
-                latest.merge(List.of(key, number), change, BinaryOperator.maxBy(OLDEST_FIRST));
+                latest.merge(
+                        List.of(key, number, change.isRepair()),
+                        change,
+                        BinaryOperator.maxBy(RecordedChange.OLDEST_FIRST));
             }
         }
-        return latest.values().stream().sorted(OLDEST_FIRST).toList();
+        return latest.values().stream()
+                .filter(change -> !isOverruledRepair(change, latest.get(List.of(key(change), 0, false))))
+                .sorted(RecordedChange.OLDEST_FIRST)
+                .toList();
+    }
+
+    private static boolean isOverruledRepair(final RecordedChange change, final RecordedChange decision) {
+        return change.isRepair() && decision != null && decision.isAfter(change);
     }
 
     /**
@@ -119,8 +137,7 @@ public record RestoredLedger(Connection connection) {
      */
     private List<RecordedChange> changesOf(final ReplacedDatabase replaced) throws SQLException {
         final List<RecordedChange> changes = new ArrayList<>();
-        final long common = Sql.number(connection, LAST_COMMON, replaced.sequence(), replaced.journalTime());
-        for (final RecordedChange change : replaced.changesAfter(common)) {
+        for (final RecordedChange change : replaced.changesAfter(lastCommonSequence(replaced))) {
             final long firm = change.number("firm");
             if (change.is(RecordedChange.BALANCE)
                     && DEBIT.matcher(change.text("reason")).matches()) {
@@ -135,8 +152,31 @@ public record RestoredLedger(Connection connection) {
                         new RecordedChange(change.sequence(), change.time(), change.event(), firm, change.details()));
             }
         }
-        changes.sort(OLDEST_FIRST);
+        changes.sort(RecordedChange.OLDEST_FIRST);
         return changes;
+    }
+
+    long lastCommonSequence(final ReplacedDatabase replaced) throws SQLException {
+        return Sql.number(connection, LAST_COMMON, replaced.sequence(), replaced.journalTime());
+    }
+
+    /** Whether the log-ins of a replaced database have been compared, and its other restrictions before them. */
+    boolean isCompared(final ReplacedDatabase replaced) throws SQLException {
+        return Sql.is(connection, IS_COMPARED, replaced.endedAt());
+    }
+
+    /** Runs statements in a transaction, which is rolled back unless it is to be kept. */
+    void transact(final boolean isKept, final Work work) throws SQLException {
+        connection.setAutoCommit(false);
+        try {
+            work.run();
+            if (isKept) {
+                Sql.commit(connection);
+            }
+        } finally {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        }
     }
 
     /** Lists the withdrawals that a bank or custodian may have paid before the present pause began. */
@@ -178,9 +218,27 @@ public record RestoredLedger(Connection connection) {
         return latest.stream().findFirst();
     }
 
-    /** Whether this ledger has the change itself, or a later one of the same thing. */
+    /** Whether this ledger has the change itself, or a later one of the same thing that is not a repair. */
     public boolean isSuperseded(final RecordedChange change) throws SQLException {
-        return latestLike(change).filter(own -> isSince(own, change)).isPresent();
+        final Optional<RecordedChange> decision = change.is(RecordedChange.INSTRUCTIONS)
+                ? latestLike(change).filter(own -> !own.isRepair())
+                : audited(change, change.subject(), ChangeQueries.IS_DECISION, 1).stream()
+                        .findFirst();
+        return decision.filter(own -> isSince(own, change)).isPresent();
+    }
+
+    /** Whether customers see deposit instructions that a lost change had removed or replaced. */
+    public boolean hasOutdatedInstructions(final RecordedChange lost) throws SQLException {
+        return !isSuperseded(lost) && !List.of("", lost.text("text")).contains(instructions(lost));
+    }
+
+    /** Returns the deposit instructions of a change's asset; empty if it has none. */
+    public String instructions(final RecordedChange change) throws SQLException {
+        return latestLike(change).map(own -> own.text("text")).orElse("");
+    }
+
+    public void removeInstructions(final RecordedChange lost) throws SQLException {
+        Sql.change(connection, REMOVE_INSTRUCTIONS, lost.number("assetId"), ChangeQueries.RECOVERY);
     }
 
     /** Whether the withdrawal of a cancel is open in this ledger, and without a request to cancel it. */
@@ -245,10 +303,16 @@ public record RestoredLedger(Connection connection) {
 
     private List<RecordedChange> audited(final RecordedChange change, final ObjectNode fields, final int limit)
             throws SQLException {
+        return audited(change, fields, "true", limit);
+    }
+
+    private List<RecordedChange> audited(
+            final RecordedChange change, final ObjectNode fields, final String condition, final int limit)
+            throws SQLException {
         final String account = change.account() == 0 ? "account_id IS NULL" : "account_id = " + change.account();
         return Sql.list(
                 connection,
-                AUDITED + account + " ORDER BY sequence DESC LIMIT ?",
+                AUDITED + account + " AND " + condition + " ORDER BY sequence DESC LIMIT ?",
                 RecordedChange::read,
                 change.event(),
                 fields.toString(),

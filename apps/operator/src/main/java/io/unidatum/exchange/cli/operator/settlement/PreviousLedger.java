@@ -1,10 +1,15 @@
 package io.unidatum.exchange.cli.operator.settlement;
 
 import io.unidatum.exchange.cli.operator.recovery.ReplacedDatabase;
+import io.unidatum.exchange.cli.operator.recovery.UnreadChanges;
 import io.unidatum.exchange.cli.operator.settlement.AdoptionRequest.LostPayment;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -123,6 +128,32 @@ public final class PreviousLedger {
             ReplacedDatabase.save(connection, after, script);
             script.println("COMMIT;");
         }
+    }
+
+    /** Writes that script into a file. */
+    public void save(final Path file, final long after) throws IOException, SQLException {
+        try (PrintWriter script = new PrintWriter(Files.newBufferedWriter(file))) {
+            save(script, after);
+            if (script.checkError()) {
+                throw new IOException(file + " cannot be written");
+            }
+        }
+    }
+
+    /**
+     * Writes that script if the database can be read, and adds the note that some lost changes are not in it.
+     *
+     * @return the reason why the database cannot be read, if there is one.
+     */
+    public Optional<SQLException> saveIncomplete(final Path file, final long after) throws IOException {
+        try {
+            save(file, after);
+        } catch (final SQLException ex) {
+            Files.writeString(file, SAVED_TABLES.formatted(0, 0, 0) + "COMMIT;\n" + UnreadChanges.note());
+            return Optional.of(ex);
+        }
+        Files.writeString(file, UnreadChanges.note(), StandardOpenOption.APPEND);
+        return Optional.empty();
     }
 
     private long lastAccount() throws SQLException {

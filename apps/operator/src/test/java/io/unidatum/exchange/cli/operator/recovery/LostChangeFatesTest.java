@@ -11,26 +11,53 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Fails for a command or a table whose fate in a restore the manual does not state. */
+/**
+ * Fails for a new command or table until somebody has decided what becomes of its changes in a restore. The section
+ * "Lost changes" of {@code backup.md} tells operators the same.
+ */
 class LostChangeFatesTest {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| (applied again|reported|lost) \\|.*\\| (`.*`) \\|$");
-    private static final Pattern NAME = Pattern.compile("`([\\w.]+)`");
-    private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"\\d{1,2}\"");
-    private static final Pattern TABLE = Pattern.compile("CREATE TABLE ((?:people|desk)\\.\\w+)");
+    /** Whatever these restrict or take away is applied again. Whatever they grant is reported, or lost. */
+    private static final String APPLIED_AGAIN = """
+            SetApiKey SetSpendingLimit SetPrincipal KillSwitch SetAccount CloseAccount SetAccountLimits
+            SetWithdrawalRules CancelWithdrawal EndWithdrawal Deposit RaiseIds
+            SetInstrumentStatus SetInstrumentRules SetInstrumentTerms SetListing
+            people.person people.market_key people.passkey people.recovery_code
+            people.withdrawal_address people.address_book webhooks.endpoint
+            withdrawal_stops withdrawal_reports withdrawal_pauses withdrawal_checks withdrawal_rules
+            """;
+
+    private static final String REPORTED = """
+            AdjustBalance MoveFunds RequestWithdrawal CreateAccount CreateAsset SetAsset CreateInstrument
+            SetFeeTier SetVolumeTier SetMarketFees SetEncodingVersion SetCapacity SetRetention SetConsumer
+            """;
+    private static final String LOST = """
+            NewOrder NewOco NewOrderList MassQuote AmendOrder ReplaceOrder CancelOrder MassCancel FirmMassCancel
+            Transfer SetSubAccount SetDeadManTimer SetFirmDeadManTimer SetMakerProtection
+            people.customer_check people.support_request
+            people.attempt people.challenge people.device people.link people.message
+            people.withdrawal_confirmation people.withdrawal_mail
+            desk.names desk.notes desk.imported_payments desk.column_meanings
+            """;
+    private static final String REPEATED_BY_THE_PROCESSES = """
+            Genesis OpenSender SetConnection AcknowledgeJournal ReportJournalSpace RecordStateHash
+            withdrawal_claims withdrawal_payers withdrawal_payouts
+            """;
+
     /** These change nothing, or only carry other commands. */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of("ClusterTimeQuery", "BalancesQuery", "TestOrder", "CommandGroup", "Batch");
+    private static final String WITHOUT_EFFECT = "ClusterTimeQuery BalancesQuery TestOrder CommandGroup Batch";
+
+    private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"\\d{1,2}\"");
+    private static final Pattern TABLE =
+            Pattern.compile("CREATE TABLE ((?:people\\.|desk\\.|webhooks\\.|withdrawal_)\\w+)");
 
     @Test
-    void shouldStateAFateForEveryCommandAndForEveryTableOfPeopleAndDesk() throws IOException {
+    void shouldHaveOneFateForEveryCommandAndForEveryTableOfDecisions() throws IOException {
         final Set<String> changes = find(MESSAGE, read("sbe-schemas/src/main/resources/sbe/order-entry.xml"));
-        changes.removeAll(WITHOUT_EFFECT);
         changes.addAll(find(TABLE, read("libraries/ledger-schema/schema.sql")));
 
-        final Set<String> stated = new TreeSet<>();
-        ROW.matcher(read("docs/operators/backup.md")).results().forEach(row -> stated.addAll(find(NAME, row.group(2))));
+        final String fates = APPLIED_AGAIN + REPORTED + LOST + REPEATED_BY_THE_PROCESSES + WITHOUT_EFFECT;
 
-        assertThat(stated).contains("SetApiKey", "people.person").containsExactlyElementsOf(changes);
+        assertThat(fates.split("\\s+")).containsExactlyInAnyOrderElementsOf(changes);
     }
 
     private static Set<String> find(final Pattern pattern, final String text) {

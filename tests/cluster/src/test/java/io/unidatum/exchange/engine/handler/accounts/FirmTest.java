@@ -149,9 +149,11 @@ class FirmTest {
         market.assertRejected(RejectReason.ACCOUNT_QUANTITY_LIMIT, exchange.limit(desk, SELL, "5", "101"));
         market.assertRejected(RejectReason.POSITION_LIMIT, exchange.limit(desk, SELL, "3.01", "101"));
         market.assertRejected(RejectReason.NOT_AUTHORISED, exchange.trade(MAKER, c -> c.setAccountLimits(0, 0, 0, 0)));
-        market.assertRejected(
-                RejectReason.MASTER_ACCOUNT_ONLY, exchange.operate(desk, c -> c.setAccountLimits(0, 1, 0, 0)));
         accept(exchange.limit(desk, SELL, "3", "101"));
+
+        accept(exchange.operate(desk, c -> c.setAccountLimits(0, d("1"), 0, 0)));
+        market.take();
+        market.assertRejected(RejectReason.ACCOUNT_QUANTITY_LIMIT, exchange.limit(desk, BUY, "2", "90"));
     }
 
     @Test
