@@ -112,14 +112,14 @@ abstract class PeopleWithdrawalCases extends PeopleExchange {
     @Test
     @Slow
     void shouldLetABlockedOwnerLogInAndCancelWithoutASecondFactor() {
-        final Person person = funded("drained@example.com");
+        final Person person = funded("emptied@example.com");
         final Program trader = person.program("{\"label\":\"trader\",\"trade\":true}");
         final Program payer = person.program("{\"label\":\"payer\",\"withdraw\":true}");
         final String path = WITHDRAWALS + "/" + withdraw(person.here(), 1, "").text("withdrawal_id");
         assertThat(person.here().post("/api/v1/account/kill-switch", "{}").status())
                 .isEqualTo(200);
 
-        final Person again = Person.of(logIn("drained@example.com", PASSWORD));
+        final Person again = Person.of(logIn("emptied@example.com", PASSWORD));
         again.enrol();
 
         assertThat(again.here().delete(path).status()).isEqualTo(202);
