@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CommandGroupEncoder;
+import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,7 +24,7 @@ class CommandEncoderTest {
 
     /** The released block lengths of the commands that have gained a long form, by template id. */
     private static final Map<Integer, Integer> SHORT_BLOCKS =
-            Map.of(20, 130, 30, 58, 31, 104, 38, 98, 39, 122, 45, 161);
+            Map.of(20, 130, 30, 58, 31, 104, 36, 135, 38, 98, 39, 122, 45, 161);
 
     private final byte[] bytes = new byte[1024];
     private final CommandEncoder commands = new CommandEncoder(new UnsafeBuffer(bytes), OFFSET)
@@ -71,7 +72,7 @@ class CommandEncoderTest {
                         : SHORT_BLOCKS.getOrDefault(command.sbeTemplateId(), command.sbeBlockLength());
                 final ByteBuffer expected = message(blockLength, command.sbeTemplateId());
                 if (isLong) {
-                    expected.putShort(6, (short) 10);
+                    expected.putShort(6, (short) (command instanceof SetApiKeyEncoder ? 11 : 10));
                 }
                 final byte[] header = Arrays.copyOfRange(bytes, OFFSET, OFFSET + HEADER_LENGTH);
                 assertArrayEquals(Arrays.copyOf(expected.array(), HEADER_LENGTH), header, method.getName());

@@ -167,9 +167,10 @@ class MarketDataTest {
     @Test
     void shouldRefuseAListOfTickersRatherThanLeaveOutAMarketForLackOfAPublisher() {
         final LiveMarketData present = new LiveMarketData(core);
+        // Only a publisher knows the ticker of a market that had traded before the gateway started.
+        hub.onMessages(List.of(new FeedMessage.Restart(1, 100, List.of())));
         knows(hub, 1);
         knows(hub, 2);
-        hub.onMessages(List.of(new FeedMessage.Trade(1, 2, 1, 100, 1, Side.BUY, 1)));
         assertThatThrownBy(() -> ask(present::price, "")).hasMessageContaining("no market data yet");
 
         hub.onMessages(List.of(new FeedMessage.Heartbeat(0, 0)));
