@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.operator.journal.OldJournals;
+import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -118,6 +119,10 @@ final class RunRestore {
         final Outcome adoption = run(exchange.command("settlement", "adopt"));
         adoption.output().lines().forEach(console::line);
         if (!adoption.isSuccess()) {
+            if (adoption.output().lines().noneMatch(Repair.PERMISSIONS_REVOKED::equals)) {
+                throw new UserError("'settlement adopt' has failed, so revoked keys could work again."
+                        + " No gateway was started: remove the cause, and repeat 'run --restore'");
+            }
             console.line("Warning: the restore is not fully repaired. Do as 'exchange settlement adopt' says.");
         }
         try {

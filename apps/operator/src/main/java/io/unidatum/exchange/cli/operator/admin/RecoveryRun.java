@@ -129,6 +129,9 @@ final class RecoveryRun {
             }
             alignCustomerKeys(ledger, revocations, dryRun);
             onPermissionsRevoked.run();
+            if (!dryRun && RecoveryPause.RESTORE.since(connection).isPresent()) {
+                out.println(Repair.PERMISSIONS_REVOKED);
+            }
 
             final boolean isAdopted = adoption.run(dryRun);
             if (isAdopted && !dryRun) {

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * @param commands the commands that repair it, quoted for a shell.
  */
 public record Repair(String what, List<String> commands) {
+    /** The line with which {@code adopt} reports that gateways may start after a restore. */
+    public static final String PERMISSIONS_REVOKED = "Keys, sessions and log-ins are checked, so gateways may start.";
+
     public Repair(final String what, final String... commands) {
         this(what, List.of(commands));
     }
