@@ -105,6 +105,9 @@ final class SiteDrill implements AutoCloseable {
         final RunningExchange second = site.exchange();
         final long beginNs = System.nanoTime();
         final String output = site.promote(0, true);
+        if (fate == Fate.HALTED) {
+            second.run(0, "admin", "resume", "all");
+        }
         Await.until("the second site takes orders", TIMEOUT, () -> second.health()
                 .path("accepting_orders")
                 .asBoolean());
