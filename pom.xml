@@ -38,6 +38,7 @@
     <module>tests/exchange</module>
     <module>tests/api</module>
     <module>apps/command-line</module>
+    <module>apps/bank-import</module>
     <module>apps/operator</module>
     <module>apps/console</module>
     <module>apps/launcher</module>
@@ -258,6 +259,8 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <!-- It tells Unicode from one legacy encoding by rule. Statistical detectors misread short bank statements. -->
+    <guessencoding.version>1.4</guessencoding.version>
     <!-- QuickFIX/J 2.3.2 needs MINA 2.2, and for TLS a class that MINA 2.2.10 has removed. The tests do not notice that. -->
     <quickfixj.version>2.3.1</quickfixj.version>
     <mina.version>2.1.15</mina.version>
@@ -487,6 +490,11 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>command-line</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.unidatum.exchange</groupId>
+        <artifactId>bank-import</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -770,6 +778,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.guessencoding</groupId>
+        <artifactId>guessencoding</artifactId>
+        <version>${guessencoding.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -67,8 +67,8 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>bank-import</artifactId>
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>

@@ -1166,11 +1166,19 @@ CREATE TABLE desk.column_meanings (
   meanings text NOT NULL,
   author text NOT NULL,
   stated_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
-  PRIMARY KEY (change_id)
+  asset_id integer,
+  decimal_mark text,
+  date_order text,
+  balances text NOT NULL DEFAULT 'CHECK'::text,
+  PRIMARY KEY (change_id),
+  CHECK (balances = ANY (ARRAY['CHECK'::text, 'IGNORE'::text])),
+  CHECK (date_order = ANY (ARRAY['DAY'::text, 'MONTH'::text])),
+  CHECK (decimal_mark = ANY (ARRAY['POINT'::text, 'COMMA'::text]))
 );
-COMMENT ON TABLE desk.column_meanings IS 'The newest row of a layout applies. The earlier rows are needed to recognise the payments that were credited with them';
+COMMENT ON TABLE desk.column_meanings IS 'The confirmed readings of CSV files. The newest row of a layout and an asset applies';
 COMMENT ON COLUMN desk.column_meanings.layout IS 'SHA-256 of the headings, in hex';
-COMMENT ON COLUMN desk.column_meanings.meanings IS 'By column number, such as 3=amount;5=direction:k';
+COMMENT ON COLUMN desk.column_meanings.meanings IS 'By column number, such as 3=amount;5=direction:k:t';
+COMMENT ON COLUMN desk.column_meanings.asset_id IS 'Null if version 0.6.0 wrote the row, which is then only a proposal';
 
 CREATE TABLE desk.imported_payments (
   deposit_id bytea NOT NULL,
@@ -1187,6 +1195,7 @@ CREATE TABLE desk.imported_payments (
   PRIMARY KEY (deposit_id)
 );
 CREATE INDEX imported_payments_account ON desk.imported_payments USING btree (account_id, amount, paid_on);
+CREATE INDEX imported_payments_file ON desk.imported_payments USING btree (file_hash);
 CREATE INDEX imported_payments_period ON desk.imported_payments USING btree (layout, paid_on) WHERE layout IS NOT NULL;
 COMMENT ON TABLE desk.imported_payments IS 'The row that each imported deposit comes from. It is written first: only deposits says whether it was credited';
 COMMENT ON COLUMN desk.imported_payments.amount IS 'Asset units, 10^-8';
@@ -1194,7 +1203,23 @@ COMMENT ON COLUMN desk.imported_payments.paid_on IS 'The date in the file; null 
 COMMENT ON COLUMN desk.imported_payments.file_hash IS 'SHA-256, in hex';
 COMMENT ON COLUMN desk.imported_payments.payer IS 'As the statement names the payer; null if it does not';
 COMMENT ON COLUMN desk.imported_payments.layout IS 'As in column_meanings; null if imported before version 0.6.0';
-COMMENT ON COLUMN desk.imported_payments.reading IS 'The stated meanings, or camt.053; empty or null if the file was read by its headings alone';
+COMMENT ON COLUMN desk.imported_payments.reading IS 'The parts of the reading on which ids depend, or camt.053; null if imported before version 0.6.0';
+
+CREATE TABLE desk.imported_statements (
+  asset_id integer NOT NULL,
+  bank_account text NOT NULL,
+  statement_id text NOT NULL,
+  sequence_number bigint,
+  page integer NOT NULL,
+  is_last_page boolean NOT NULL,
+  closed_on date,
+  opening numeric,
+  closing numeric,
+  imported_at timestamp with time zone NOT NULL DEFAULT now()
+);
+CREATE UNIQUE INDEX imported_statements_page ON desk.imported_statements USING btree (asset_id, bank_account, statement_id, page, COALESCE(closed_on, '1970-01-01'::date));
+COMMENT ON TABLE desk.imported_statements IS 'The pages of the camt.053 statements that have been credited';
+COMMENT ON COLUMN desk.imported_statements.opening IS 'In whole units of the asset, as is closing';
 
 CREATE TABLE desk.names (
   account_id bigint NOT NULL,

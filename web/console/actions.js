@@ -6,7 +6,7 @@ import { dialog } from '../dialog.js';
 import { ask } from './ask.js';
 import { control } from './fields.js';
 import { askWithProgress } from './import-progress.js';
-import { importReview } from './import-review.js';
+import { controlOf, correctionsOf, importReview } from './import-review.js';
 import { refresh } from './live.js';
 import { facts, hint, section } from './table.js';
 import { TOPICS, plain, worded } from './words.js';
@@ -180,7 +180,7 @@ async function open(action, given, options) {
   let importing;
   const reviewImport = async (typed) => {
     const { stated } = importing;
-    const wish = { ...typed, values: { ...typed.values, '--column': [...stated].map((each) => each.join('=')).join(';') } };
+    const wish = { ...typed, values: { ...typed.values, ...correctionsOf(stated) } };
     try {
       importing.shown = await inWords(ask('POST', 'actions/show', wish));
     } catch (error) {
@@ -190,20 +190,20 @@ async function open(action, given, options) {
       importing.shown = { ...importing.shown, effect: 'The file cannot be read with these meanings', review: { ...importing.shown.review, stops: [error.message], notes: [], rows: [] } };
     }
     const { command, effect, second, review: preview, owners } = importing.shown;
-    const restate = async (column, meaning) => {
-      stated.set(column, meaning);
+    const restate = async (part, value) => {
+      stated.set(part, value);
       content.inert = true;
-      const scrolled = content.querySelector('[aria-label=Columns]').scrollTop;
+      const scrolled = content.querySelector('[aria-label=Reading]').scrollTop;
       await reviewImport(typed).finally(() => { content.inert = false; });
-      content.querySelector('[aria-label=Columns]').scrollTop = scrolled;
-      content.querySelector(`#column-${column}`).focus();
+      content.querySelector('[aria-label=Reading]').scrollTop = scrolled;
+      content.querySelector(`#${controlOf(part)}`).focus();
     };
     const perform = async (fields, element) => {
       const { result, waiting } = await inWords(askWithProgress(element, 'actions/perform', wish));
       tell(outcome(result, waiting));
     };
     const confirm = form(second ? 'Request approval' : 'Confirm', perform, hint('Nothing has been done yet. The effect will be:'), ...effectOf(effect.split('\n')[0]),
-      ...importReview(preview, owners, stated, restate, wish.values.ASSET), facts('sums', [['Reason', wish.reason], second && ['Needs a second person', second]]),
+      ...importReview(preview, owners, restate), facts('sums', [['Reason', wish.reason], second && ['Needs a second person', second]]),
       h('pre', { id: 'command' }, command), h('button', { type: 'button', id: 'edit', onclick: () => present(filling) }, 'Edit'));
     confirm.querySelector('.submit').disabled = preview.stops.length > 0;
     content.replaceChildren(confirm);

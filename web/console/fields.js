@@ -138,18 +138,19 @@ function flag(field, known, id) {
     parts: [box], say: () => 'Yes', get: () => (box.checked ? 'true' : ''), set: (value) => { box.checked = value === 'true'; } };
 }
 
-const MAX_FILE_BYTES = 2 * 1024 * 1024;
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
-/** Its value is the file's name. The content goes along as bytes, because only the process can tell their encoding. */
+/** Its value is the file's name. The content goes along as compressed bytes, because only the process can tell their encoding. */
 function file() {
   const chooser = h('input', { type: 'file', accept: '.csv,.tsv,.txt,.xml,.053,text/csv' });
   const get = () => {
     if (chooser.files[0]?.size > MAX_FILE_BYTES) {
-      throw new Error('The file is larger than 2 MiB: split it between two days.');
+      throw new Error('The file is larger than 64 MiB: export fewer days.');
     }
     return chooser.files[0]?.name ?? '';
   };
-  const upload = async () => btoa(Array.from(new Uint8Array(await chooser.files[0].arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''));
+  const compress = () => new Response(chooser.files[0].stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
+  const upload = async () => btoa(Array.from(new Uint8Array(await compress()), (byte) => String.fromCharCode(byte)).join(''));
   return { parts: [chooser], say: String, get, upload };
 }
 

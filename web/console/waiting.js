@@ -6,16 +6,22 @@ import { dialog } from '../dialog.js';
 import { commandOf, complete, effectOf, offer } from './actions.js';
 import { ask, me, seesCustomers } from './ask.js';
 import { askWithProgress } from './import-progress.js';
+import { importReview } from './import-review.js';
 import { live, refresh } from './live.js';
 import { accountLink, ageOf, amount, button, capital, checkSubject, facts, hint, label, linked, menu, table, timeOf } from './table.js';
 import { plain } from './words.js';
 
 const KINDS = { 'second-factor': 'Reset the second factor', email: 'Change the e-mail address', close: 'Close the account' };
 
-function decide(what, request) {
+async function decide(what, request) {
+  const isImport = what === 'approve' && request.command.startsWith('exchange admin import ');
+  const shown = isImport && await ask('POST', 'actions/show-waiting', { id: request.id }).catch((error) => notify(plain(error.message), 'error'));
+  if (isImport && !shown) {
+    return;
+  }
+  const effect = shown ? [...effectOf(shown.effect.split('\n')[0]), ...importReview(shown.review, shown.owners)] : effectOf(request.effect);
   const send = async (fields, element) => {
     const [path, body] = [`actions/${what}`, { id: request.id }];
-    const isImport = what === 'approve' && request.command.startsWith('exchange admin import ');
     const { result } = await (isImport ? askWithProgress(element, path, body) : ask('POST', path, body)).finally(refresh);
     box.close();
     if (result?.includes('\n')) {
@@ -25,7 +31,7 @@ function decide(what, request) {
       notify(plain(result ?? 'Rejected.'), 'done');
     }
   };
-  const box = dialog(`Approval ${request.id}`, form(what === 'approve' ? 'Approve and execute' : 'Reject', send, ...effectOf(request.effect),
+  const box = dialog(`Approval ${request.id}`, form(what === 'approve' ? 'Approve and execute' : 'Reject', send, ...effect,
     facts('sums', [['Requested by', `${request.person}, ${timeOf(request.time)}`], ['Reason', request.reason], ['Needs a second person', request.second]]),
     commandOf(request.command)));
 }

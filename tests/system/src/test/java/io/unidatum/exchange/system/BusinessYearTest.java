@@ -93,11 +93,11 @@ class BusinessYearTest {
         SharedExchange.admin(exchange, "deposit-instructions", "EUR", "--text", "IBAN DE89 3704 0044 0532 0130 00");
         final String statement = statement(1000);
         assertThat(admin("import EUR " + statement)).startsWith("Would credit 1 payment, 1000 EUR");
-        assertThat(admin("import EUR " + statement + " --credit"))
+        assertThat(admin("import EUR " + statement + " --confirm --credit"))
                 .startsWith("Credited 1 payment, 1000 EUR")
                 .contains("not matched");
         final Path airdrop = Files.writeString(folder.resolve("airdrop.csv"), "account,amount\n" + ANN + ",10\n");
-        admin("import LTC " + airdrop + " --label Welcome --credit");
+        admin("import LTC " + airdrop + " --label Welcome --confirm --credit");
 
         awaitBalance(BEN, "EUR", "1000");
         awaitBalance(ANN, "LTC", "10");

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.bank.ImportReview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.ImportReview;
 import io.unidatum.exchange.cli.operator.admin.Movement;
 import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
 import java.text.Normalizer;
@@ -187,6 +187,15 @@ final class ApprovalService {
 
     List<PendingApprovals.Request> waiting() {
         return waiting.all();
+    }
+
+    /** Repeats the preview of a waiting request for an operator who could approve it, because tables are not stored. */
+    Review showWaiting(final ConsoleUser person, final long id) {
+        final PendingApprovals.Request request = waiting.find(id);
+        require(person, request.role());
+        final AdminRunner.Plan plan = plan(request.person(), request.wish());
+        return new Review(
+                new Preview(plan.command(), plan.effect(), request.shown().second()), plan.review());
     }
 
     Outcome approve(final ConsoleUser person, final long id) {

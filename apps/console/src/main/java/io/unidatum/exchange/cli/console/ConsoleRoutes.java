@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.bank.ImportReview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.ImportReview;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,7 +95,10 @@ final class ConsoleRoutes {
         routes.put("GET /api/audit", auditPages::page);
         routes.put("GET /api/audit/file", auditPages::file);
         routes.put("GET /api/actions", call -> approvals.offered(call.person()));
-        routes.put("POST /api/actions/show", this::show);
+        routes.put("POST /api/actions/show", call -> shown(call, approvals.show(call.person(), call.actionRequest())));
+        routes.put(
+                "POST /api/actions/show-waiting",
+                call -> shown(call, approvals.showWaiting(call.person(), call.number("id"))));
         routes.put("GET /api/actions/progress", call -> runner.importProgress());
         routes.put("POST /api/actions/perform", call -> approvals.perform(call.person(), call.actionRequest()));
         routes.put("POST /api/actions/approve", call -> approvals.approve(call.person(), call.number("id")));
@@ -106,8 +109,7 @@ final class ConsoleRoutes {
         return routes;
     }
 
-    private Object show(final Call call) {
-        final ApprovalService.Review review = approvals.show(call.person(), call.actionRequest());
+    private Object shown(final Call call, final ApprovalService.Review review) {
         if (review.table() == null) {
             return review.preview();
         }

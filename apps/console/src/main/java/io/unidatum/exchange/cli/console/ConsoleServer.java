@@ -39,7 +39,7 @@ final class ConsoleServer implements AutoCloseable {
     private static final int MAX_BODY = 16 * 1024;
 
     /** Leaves room for the largest file of an import, in Base64. */
-    private static final int MAX_ACTION_BODY = 3 * 1024 * 1024;
+    private static final int MAX_ACTION_BODY = 8 * 1024 * 1024;
 
     private static final int MAX_AGENT_LENGTH = 120;
     private static final long START_S = 10;

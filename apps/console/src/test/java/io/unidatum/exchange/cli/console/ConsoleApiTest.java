@@ -16,7 +16,9 @@ import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.testing.Slow;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -291,18 +294,29 @@ class ConsoleApiTest {
         final Path local = Files.writeString(folder.resolve("local.csv"), rows);
         final String request = """
                 {"action": "import", "reason": "December",
-                 "values": {"ASSET": "USD", "FILE": "%s", "--credit": "true", "upload": "%s"}}""";
-        final String upload =
-                Base64.getEncoder().encodeToString((rows + ",,\n".repeat(10_000)).getBytes(StandardCharsets.UTF_8));
+                 "values": {"ASSET": "USD", "FILE": "%s", "--confirm": "true", "--credit": "true", "upload": "%s"}}""";
+        final ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
+            out.write(rows.getBytes(StandardCharsets.UTF_8));
+        }
+        final String upload = Base64.getEncoder().encodeToString(packed.toByteArray());
         final Operator ida = Operator.enrol("ida", Role.TREASURY);
 
         assertThat(ida.post("actions/show", request.formatted(local, "")).body().toString())
                 .as("the host's files are not read")
-                .contains("no header");
+                .contains("cannot be unpacked");
+        final RestResponse shown = ida.post("actions/show", request.formatted("december.csv", upload));
         final RestResponse asked = ida.post("actions/perform", request.formatted("december.csv", upload));
-        assertThat(Operator.enrol("jon", Role.TREASURY)
-                        .post("actions/approve", "{\"id\": " + asked.text("waiting") + "}")
-                        .text("result"))
+        final String approval = "{\"id\": " + asked.text("waiting") + "}";
+        final Operator jon = Operator.enrol("jon", Role.TREASURY);
+        assertThat(shown.body().at("/review/rows")).hasSize(2);
+        assertThat(jon.post("actions/show-waiting", approval).body().path("review"))
+                .isEqualTo(shown.body().path("review"));
+        assertThat(Operator.enrol("joy", Role.SUPPORT)
+                        .post("actions/show-waiting", approval)
+                        .status())
+                .isEqualTo(403);
+        assertThat(jon.post("actions/approve", approval).text("result"))
                 .startsWith("Credited 2 payments, 120 USD in all");
 
         await().untilAsserted(() -> assertThat(

@@ -201,13 +201,13 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
     }
 
     @Test
-    void shouldAskForTheMeaningsOfAStatementsColumns() throws IOException {
+    void shouldConfirmAReadingAndShowItsTableToTheApprover() throws IOException {
         final Path file = Files.writeString(folder.resolve("statement.csv"), """
                 Date;Payer;Description;Amount;Pénznem;D/K
-                2026-12-01;Ann Example;%s;12.50;USD;K
-                2026-12-01;%s;%1$s;4000.00;HUF;K
-                2026-12-02;Bo Example;%1$s;7.00;USD;K
-                2026-12-03;Bo Example;Recall %1$s;7.00;USD;T
+                01/12/2026;Ann Example;%s;1250.00;USD;K
+                01/12/2026;%s;%1$s;4000.00;HUF;K
+                02/12/2026;Bo Example;%1$s;7.00;USD;K
+                03/12/2026;Bo Example;Recall %1$s;7.00;USD;T
                 """.formatted(
                         CustomerReference.of(1006), '"' + MARKUP.replace("\"", "\"\"") + '"'));
         enter("ivy", Role.TREASURY);
@@ -216,26 +216,38 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.choose("#field-asset", "USD");
         browser.attach("#field-file", file);
         review("December");
-        assertThat(browser.text("dialog")).contains("Nothing can be credited yet", "has \"HUF\" in line 3");
+        assertThat(browser.text("dialog")).contains("Nothing can be credited yet", "has two readings");
         assertThat(browser.run("return document.querySelector('dialog .submit').disabled"))
                 .isEqualTo(true);
         assertThat(browser.findings("dialog")).isEmpty();
         browser.saveScreenshot("import-stopped");
 
-        browser.choose("#column-5", "currency");
-        browser.awaitText("#command", "5=currency");
-        browser.choose("#column-6", "direction");
-        browser.awaitText("#command", "6=direction");
-        browser.type("#words-6", "K" + Keys.ENTER);
-        browser.awaitText("dialog", "Credit 1 payment, 12.5 USD");
+        browser.choose("#reading-date-order", "day");
+        browser.awaitText("#command", "--date-order=day");
+        browser.type("#words-6-2", "T" + Keys.ENTER);
+        browser.awaitText("#command", "6=direction::T");
+        browser.type("#words-6-1", "K" + Keys.ENTER);
+        browser.awaitText("dialog", "Credit 1 payment, 1250 USD");
 
-        assertThat(browser.text("[aria-label=Payments]"))
-                .contains("2026-12-01", "Ann Example", "12.5", "1006", MARKUP, "The debit in line 5 may recall it");
+        final String table = browser.text("[aria-label=Payments]");
+        assertThat(table)
+                .contains("2026-12-01", "Ann Example", "1006", MARKUP, "The debit in line 5 may recall it")
+                .contains("Its currency is \"HUF\"", "exchange admin deposit 1006 USD 7 --id");
         assertThat(browser.findings("dialog")).isEmpty();
         browser.saveScreenshot("import-statement");
         browser.click("dialog .submit");
-        browser.awaitText("#result", "Credited 1 payment, 12.5 USD");
+        browser.awaitText("#result", "waiting for a second person");
         browser.press(Keys.ENTER);
+
+        enter("ines", Role.TREASURY);
+        browser.click("[id^=approve-approval]");
+        browser.awaitText("dialog", "Marks of a credit: k");
+        assertThat(browser.text("[aria-label=Payments]")).isEqualTo(table);
+        assertThat(browser.findings("dialog")).isEmpty();
+        browser.saveScreenshot("import-approval");
+        browser.click("dialog .submit");
+        browser.awaitText("#result", "Credited 1 payment, 1250 USD");
+        browser.press(Keys.ESCAPE);
     }
 
     private static void decide(final String button, final String result) {

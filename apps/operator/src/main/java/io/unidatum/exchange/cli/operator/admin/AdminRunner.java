@@ -1,5 +1,8 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.bank.BankFile;
+import io.unidatum.exchange.cli.bank.ImportReview;
+import io.unidatum.exchange.cli.bank.plan.PaymentId;
 import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.LiveView;
@@ -10,6 +13,9 @@ import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -20,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
 import org.agrona.CloseHelper;
 import picocli.CommandLine;
@@ -33,7 +40,7 @@ import picocli.CommandLine.ParseResult;
  * state. Thread safe.
  */
 public final class AdminRunner implements AutoCloseable {
-    /** The form value that carries the content of an action's file, in Base64. */
+    /** The form value that carries the content of an action's file, compressed by gzip and in Base64. */
     public static final String UPLOAD = "upload";
 
     /** The form value that limits an action to the amount that its dry run has moved, in units of 10<sup>-8</sup>. */
@@ -228,16 +235,21 @@ public final class AdminRunner implements AutoCloseable {
     /** An import always gets its file from the values, because users of the page must not read this host's files. */
     private AdminAction prepare(final CommandSpec spec, final Map<String, String> values) {
         if (spec.userObject() instanceof ImportAction action) {
-            try {
-                action.upload(
-                        Base64.getDecoder().decode(values.getOrDefault(UPLOAD, "")),
-                        Long.parseLong(values.getOrDefault(PLANNED_AMOUNT, Long.toString(Long.MAX_VALUE))),
-                        progress -> importProgress = progress);
-            } catch (final IllegalArgumentException ex) {
-                throw new UserError("the uploaded file is not in Base64");
-            }
+            action.upload(
+                    unpack(values.getOrDefault(UPLOAD, "")),
+                    Long.parseLong(values.getOrDefault(PLANNED_AMOUNT, Long.toString(Long.MAX_VALUE))),
+                    progress -> importProgress = progress);
         }
         return ((AdminAction) spec.userObject()).withState(state);
+    }
+
+    private static byte[] unpack(final String upload) {
+        try (InputStream in =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(upload)))) {
+            return in.readNBytes(BankFile.MAX_BYTES + 1);
+        } catch (final IOException | IllegalArgumentException ex) {
+            throw new UserError("the uploaded file cannot be unpacked: reload the page, and choose the file again");
+        }
     }
 
     private List<String> words(final String name, final Map<String, String> values) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.bank.plan.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.cli.operator.state.StateSource;
@@ -256,7 +257,7 @@ public final class Bootstrap {
 
     /** Derives a deposit's id of 32 bytes from a text, so that the same deposit is never credited twice. */
     static byte[] depositId(final String text) {
-        return OneTimeCommand.id("deposit", text);
+        return PaymentId.derive("deposit", text);
     }
 
     /** Sends the requests in batches, and returns whether at least one had not been applied before. */

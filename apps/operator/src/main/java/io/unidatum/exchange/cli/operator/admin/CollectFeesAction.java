@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.bank.plan.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
@@ -71,7 +72,7 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
             return;
         }
         final String owner = confirmedOwner(recipient);
-        final byte[] moveId = OneTimeCommand.id("collect-fees " + source + " " + target.assetId(), reference);
+        final byte[] moveId = PaymentId.derive("collect-fees " + source + " " + target.assetId(), reference);
 
         final String what = Echo.amount(units, target) + " of " + source + " fees";
         final String where = " to account " + account + ", with the id " + reference;

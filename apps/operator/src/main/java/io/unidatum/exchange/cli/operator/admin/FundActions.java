@@ -1,5 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.bank.plan.LedgerPayments;
+import io.unidatum.exchange.cli.bank.plan.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
@@ -16,7 +18,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,9 +78,8 @@ final class FundActions {
         private void requireNewTransaction(final PaymentId payment, final AssetView target) {
             final long sequence = view().sequence();
             try (Connection connection = connect()) {
-                final LedgerPayments ledger = new LedgerPayments(connection);
-                ledger.await(sequence);
-                if (!ledger.booked(payment.storedIds()).isEmpty()) {
+                LedgerWait.await(connection, sequence);
+                if (new LedgerPayments(connection).hasAny(payment.storedIds())) {
                     throw Rejects.error(RejectReason.DUPLICATE_DEPOSIT);
                 }
                 if (!TransactionCredits.find(connection, payment.transaction(), account, target.assetId())
@@ -102,21 +102,20 @@ final class FundActions {
             try (Connection connection = connect()) {
                 final LedgerPayments ledger = new LedgerPayments(connection);
                 if (ledger.isBeingImported(account, units)) {
-                    ledger.await(view().sequence());
+                    LedgerWait.await(connection, view().sequence());
                 }
                 // Two ids that differ only in what a statement cannot show are different payments.
                 final boolean isWhole = reference.equals(payment.typed());
-                if (isWhole
-                        && ledger.referenced(Set.of(reference), target.assetId(), Set.of())
-                                .contains(new LedgerPayments.Referenced(account, units, reference))) {
+                if (isWhole && ledger.has(reference, account, target.assetId(), units)) {
                     throw Rejects.error(RejectReason.DUPLICATE_DEPOSIT);
                 }
-                final String similar = ledger.similar(List.of(reference)).get(reference);
-                if (similar != null) {
-                    return Optional.of(Echo.warning(ImportWarnings.similar(reference, similar)));
-                }
-                return ledger.importedRecently(account, target.assetId(), units)
-                        .map(imported -> Echo.warning(ImportWarnings.sameAmount(imported)));
+                final Optional<String> alike = ledger.importedRecently(account, target.assetId(), units)
+                        .map(imported -> "this account was credited the same amount before (" + imported + ")");
+                return ledger.similar(reference)
+                        .map(similar -> "the reference \"" + reference + "\" is similar to \"" + similar
+                                + "\", which was credited before")
+                        .or(() -> alike)
+                        .map(Echo::warning);
             } catch (final SQLException ex) {
                 return Optional.of(Echo.warning("the ledger could not be searched for this and similar references"));
             }
@@ -179,9 +178,9 @@ final class FundActions {
                 throw new UserError("the id is empty: give one, or leave out --id");
             }
             final byte[] adjustmentId = id == null
-                    ? OneTimeCommand.id(
+                    ? PaymentId.derive(
                             "adjustment's terms", account + " " + target.assetId() + " " + units + " " + reason(reason))
-                    : OneTimeCommand.id("adjustment", id);
+                    : PaymentId.derive("adjustment", id);
             try {
                 new OneTimeCommand(postgres, data).apply(adjustmentId, checked -> {
                     final FundRequests.Id once = new FundRequests.Id(adjustmentId, checked, reference);
@@ -217,7 +216,7 @@ final class FundActions {
         final AccountView account = state.account(number);
         final List<String> warnings = new ArrayList<>();
         if (account != null && account.isClosed()) {
-            warnings.add(Echo.warning(ImportWarnings.closed(number)));
+            warnings.add(Echo.warning("account " + number + " is closed: the money waits there until you return it"));
         }
         return warnings;
     }

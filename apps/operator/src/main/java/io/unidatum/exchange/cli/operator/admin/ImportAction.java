@@ -1,12 +1,16 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.bank.BankFile;
+import io.unidatum.exchange.cli.bank.ImportPreview;
+import io.unidatum.exchange.cli.bank.ImportReview;
+import io.unidatum.exchange.cli.bank.csv.Balances;
+import io.unidatum.exchange.cli.bank.csv.Corrections;
+import io.unidatum.exchange.cli.bank.csv.DateOrder;
+import io.unidatum.exchange.cli.bank.csv.DecimalMark;
+import io.unidatum.exchange.cli.bank.plan.ImportPlan;
+import io.unidatum.exchange.cli.bank.statement.Asset;
+import io.unidatum.exchange.cli.bank.statement.PaymentRow;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.payments.DateOrder;
-import io.unidatum.exchange.cli.operator.payments.DecimalMark;
-import io.unidatum.exchange.cli.operator.payments.Meanings;
-import io.unidatum.exchange.cli.operator.payments.PaymentFile;
-import io.unidatum.exchange.cli.operator.payments.PaymentRow;
-import io.unidatum.exchange.cli.operator.payments.PaymentSource;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
@@ -14,7 +18,6 @@ import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.protocol.StateQuery;
-import io.unidatum.exchange.runtime.Sha256;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,11 +29,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,13 +43,14 @@ import picocli.CommandLine.Parameters;
         description = {
             "Credits a bank's statement or an airdrop, from a camt.053 or CSV file. Without --credit it previews.",
             "Rows are matched by the customer's reference or by a column named account. Each is credited only once, "
-                    + "so you can repeat an import, and statements may overlap. At most 10,000 rows and 2 MiB."
+                    + "so you can repeat an import, and statements may overlap. At most 10,000 rows.",
+            "For a new CSV header, the preview proposes a reading. Correct it with the options, and confirm it once."
         },
         footer = {
             "",
             "Example: exchange admin import USD statement.xml",
-            "Example: exchange admin import USD statement.csv --column \"Fee=fee\" --column \"D/K=direction:K\"",
-            "Example: exchange admin import DEC airdrop.csv --label \"Spring airdrop\" --credit"
+            "Example: exchange admin import USD statement.csv --column \"D/K=direction:K:T\" --confirm --credit",
+            "Example: exchange admin import DEC airdrop.csv --label \"Spring airdrop\" --confirm --credit"
         })
 final class ImportAction extends AdminAction implements UsesRunningSettings {
     private static final String DEFAULT_LABEL = "Bank transfer";
@@ -70,28 +71,34 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
                     + "references needs one, and is credited once per label")
     private String label;
 
-    @Option(
-            names = "--decimal-mark",
-            paramLabel = "MARK",
-            description = "point or comma; needed only if the amounts do not show it")
+    @Option(names = "--decimal-mark", paramLabel = "MARK", description = "point or comma, in the amounts of a CSV file")
     private DecimalMark mark;
 
     @Option(
             names = "--date-order",
             paramLabel = "FIRST",
-            description = "day or month, whichever comes first; needed only if the dates do not show it")
+            description = "day or month, whichever comes first in the dates of a CSV file")
     private DateOrder order;
 
     @Option(
             names = "--column",
             paramLabel = "COLUMN=MEANING",
-            split = Meanings.SEPARATOR,
+            split = Corrections.SEPARATOR,
             hideParamSyntax = true,
             description = "The meaning of a column, given by its heading or number: amount, credit, debit, fee, "
                     + "balance, direction, status, type, currency, date, reference, text, account, payer or ignore. "
-                    + "List the marks of credits as in direction:K, and the statuses of booked payments as in "
-                    + "status:Sent,Done. Can be repeated. With --credit, it is kept for all files with this header")
+                    + "List the marks of credits and of debits as in direction:K:T, the booked statuses as in "
+                    + "status:Sent,Done, and the asset's names as in currency:EUR,978. Can be repeated")
     private List<String> columns = new ArrayList<>();
+
+    @Option(
+            names = "--balances",
+            paramLabel = "USE",
+            description = "check or ignore the balances in a CSV file. Ignore those of an export that leaves rows out")
+    private Balances balances;
+
+    @Option(names = "--confirm", description = "Confirm the reading, for all CSV files with this header and asset")
+    private boolean confirm;
 
     @Option(names = "--credit", description = "Credit the payments")
     private boolean credit;
@@ -110,7 +117,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
      */
     void upload(final byte[] content, final long total, final Consumer<ImportProgress> listener) {
         progress = listener;
-        uploaded = content.clone();
+        uploaded = content;
         maxTotal = total;
     }
 
@@ -133,124 +140,119 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     void run(final OperatorClient client) {
         final ExchangeView view = view();
         requireVersion(view, EncodingVersions.LIFECYCLES, "an import");
-        final AssetView target = asset(view, asset);
+        final AssetView found = asset(view, asset);
+        final Asset target = new Asset(found.assetId(), found.name(), found.decimals());
         final long sequence = view.sequence();
-        final byte[] content = uploaded == null ? readFile() : uploaded;
-        final PaymentSource source =
-                PaymentSource.open(content, new PaymentFile.Format(target.name(), target.decimals(), mark, order));
         try (Connection connection =
                 postgres.connections(data, "exchange-import").getConnection()) {
-            final List<Meanings> kept = new KeptMeanings(connection).versions(source.layout());
-            final Meanings meanings = source.state(kept.get(0), columns);
-            final PaymentFile payments = source.read(meanings);
-            final ImportOrigin origin = new ImportOrigin(
-                    HexFormat.of().formatHex(Sha256.of(content)), source.layout(), payments.reading(), label());
-            final Map<Long, AccountStatus> accounts = accounts(payments.rows());
-            final LedgerPayments ledger = new LedgerPayments(connection);
-            final long checkedSequence = ledger.await(sequence);
-            final ImportPlan plan = new ImportPlanner(ledger, target, origin, accounts)
-                    .plan(payments.rows(), formerReadings(source, kept, meanings));
-            final ImportPreview preview = new ImportPreview(payments, origin, plan, target);
-            if (preview.stops().isEmpty()) {
-                requireIdentity(payments.rows());
-            }
-            final Meanings changed = meanings.equals(kept.get(0)) ? null : meanings;
+            final BankFile payments = BankFile.read(
+                    connection,
+                    uploaded == null ? readFile() : uploaded,
+                    target,
+                    new Corrections(columns, mark, order, balances));
+            final Map<Long, AccountStatus> accounts = statuses(payments.accounts());
+            final long checkedSequence = LedgerWait.await(connection, sequence);
+            final ImportPreview preview = ImportPreview.of(connection, payments, label(), accounts);
+            final List<String> stops = stops(preview);
             if (client != null && client.isDryRun()) {
-                propose(client, preview, connection);
-            } else if (!preview.stops().isEmpty()) {
-                throw new UserError(preview.stopMessage());
-            } else if (credit) {
-                credit(client, preview, changed, ledger, checkedSequence);
+                propose(client, preview, stops, connection);
+                return;
+            }
+            if (!stops.isEmpty()) {
+                throw new UserError("nothing is credited: " + String.join("\nAlso, ", stops)
+                        + preview.reading().map(reading -> "\n" + reading).orElse(""));
+            }
+            if (preview.plan().total() > maxTotal) {
+                throw new UserError("rejected, because more rows match than in the preview: review it again");
+            }
+            // The reading is kept first, so that an interrupted import is repeated with the same ids.
+            if (confirm) {
+                preview.confirm(connection, by());
+            }
+            if (credit) {
+                credit(client, preview, connection, checkedSequence);
             } else {
-                print(preview, changed != null, connection);
+                print(preview, connection);
             }
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         }
     }
 
+    private List<String> stops(final ImportPreview preview) {
+        final List<String> stops = new ArrayList<>(preview.stops());
+        final boolean needsLabel = preview.file().statement().rows().stream()
+                .anyMatch(row -> row.kind() == PaymentRow.Kind.CREDIT && row.needsLabel());
+        if (needsLabel && !hasLabel()) {
+            stops.add("these payments have neither dates nor references, so only a label tells them from"
+                    + " those of another file: give one with --label, and the same one if you repeat the import");
+        }
+        if (credit && !confirm && !preview.file().isConfirmed()) {
+            stops.add("the reading below is not confirmed for this header: check it, correct it with --column, and add"
+                    + " --confirm");
+        }
+        return stops;
+    }
+
     /** A stop is part of the page's preview rather than an error, because the operator resolves it there. */
-    private void propose(final OperatorClient client, final ImportPreview preview, final Connection connection)
+    private void propose(
+            final OperatorClient client,
+            final ImportPreview preview,
+            final List<String> stops,
+            final Connection connection)
             throws SQLException {
-        review = preview.review(preview.comparison(connection));
+        review = preview.review(connection, stops);
         final ImportPlan plan = preview.plan();
-        if (!preview.stops().isEmpty()) {
-            out().println("Nothing can be credited yet, because the file may be misread");
+        if (!stops.isEmpty()) {
+            out().println("Nothing can be credited yet");
         } else if (credit && !plan.credits().isEmpty()) {
-            movement = new Movement(preview.asset().name(), plan.total());
+            movement = new Movement(preview.file().asset().name(), plan.total());
             beforeChange(client, "Credit " + preview.summary() + "\n" + preview.details());
         } else {
             out().println(preview.text());
         }
     }
 
-    private void print(final ImportPreview preview, final boolean hasNewMeanings, final Connection connection)
-            throws SQLException {
+    private void print(final ImportPreview preview, final Connection connection) throws SQLException {
         out().println(preview.text());
-        out().println(preview.columns());
+        preview.reading().ifPresent(out()::println);
         preview.comparison(connection).ifPresent(out()::println);
-        if (hasNewMeanings) {
-            out().println("The stated meanings are kept for this header once you repeat the command with --credit");
+        if (!preview.file().isConfirmed() && confirm) {
+            out().println("The reading is now confirmed for this header");
         }
-        if (!preview.plan().credits().isEmpty()) {
+        if (!preview.file().isConfirmed() && !confirm) {
+            out().println("Check the reading, and correct it with --column. Then add --confirm --credit");
+        } else if (!preview.plan().credits().isEmpty()) {
             out().println("Add --credit to credit them");
         }
     }
 
-    /** {@code changed} are the meanings to keep, or null if they are kept already. */
     private void credit(
             final OperatorClient client,
             final ImportPreview preview,
-            final Meanings changed,
-            final LedgerPayments ledger,
+            final Connection connection,
             final long checkedSequence)
             throws SQLException {
-        final ImportPlan plan = preview.plan();
-        if (plan.total() > maxTotal) {
-            throw new UserError("rejected, because more rows match than in the preview: review it again");
-        }
-        // The meanings are kept first, so that an interrupted import is repeated with the same ids.
-        if (changed != null) {
-            new KeptMeanings(ledger.connection()).keep(preview.origin().layout(), changed, by());
-        }
-        if (plan.credits().isEmpty()) {
+        preview.record(connection, by());
+        final List<ImportPlan.Credit> credits = preview.plan().credits();
+        if (credits.isEmpty()) {
             out().println(preview.text());
             return;
         }
-        ledger.record(plan.credits(), preview.origin(), by());
         final Consumer<ImportProgress> listener =
                 progress == null ? ImportProgress.printer(spec.commandLine().getErr()) : progress;
         try {
-            final long last = ImportSender.send(
-                    client, plan.credits(), preview.asset(), preview.origin().label(), checkedSequence, listener);
+            final long last =
+                    ImportSender.send(client, credits, preview.file().asset(), label(), checkedSequence, listener);
             out().println("Credited " + preview.summary() + " (sequence " + last + ")\n" + preview.details());
         } finally {
             listener.accept(ImportProgress.IDLE);
         }
     }
 
-    private static List<PaymentFile> formerReadings(
-            final PaymentSource source, final List<Meanings> kept, final Meanings current) {
-        final List<PaymentFile> readings = new ArrayList<>();
-        final Set<Meanings> versions = new LinkedHashSet<>(kept);
-        versions.add(current.amountsOnly());
-        for (final Meanings former : versions) {
-            try {
-                if (!former.equals(current)) {
-                    readings.add(source.read(former));
-                }
-            } catch (final UserError ex) {
-                // A former reading that fails on this file has no ids. Overlaps still finds its payments by their
-                // dates.
-                continue;
-            }
-        }
-        return readings;
-    }
-
     private byte[] readFile() {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
-            return in.readNBytes(PaymentFile.MAX_BYTES + 1);
+            return in.readNBytes(BankFile.MAX_BYTES + 1);
         } catch (final NoSuchFileException ex) {
             throw new UserError("there is no file " + file);
         } catch (final IOException | InvalidPathException ex) {
@@ -266,24 +268,8 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         return hasLabel() ? FieldText.utf8("a label", label.strip(), ReadableTexts.MAX_LABEL_LENGTH) : DEFAULT_LABEL;
     }
 
-    private void requireIdentity(final List<PaymentRow> rows) {
-        if (!hasLabel()
-                && rows.stream()
-                        .anyMatch(row -> row.amount() > 0
-                                && row.date() == null
-                                && row.reference().isEmpty())) {
-            throw new UserError("these payments have neither dates nor references, so only a label tells them from"
-                    + " those of another file: give one with --label, and the same one if you repeat the import");
-        }
-    }
-
-    /** Returns the status of those accounts that the rows name and that exist. */
-    private Map<Long, AccountStatus> accounts(final List<PaymentRow> rows) {
-        final List<Long> numbers = rows.stream()
-                .map(PaymentRow::account)
-                .filter(number -> number != 0)
-                .distinct()
-                .toList();
+    /** Returns the status of those accounts that exist. */
+    private Map<Long, AccountStatus> statuses(final List<Long> numbers) {
         final Map<Long, AccountStatus> statuses = new HashMap<>();
         for (int first = 0; first < numbers.size(); first += StateQuery.MAX_LIMIT) {
             final List<Long> some = numbers.subList(first, Math.min(numbers.size(), first + StateQuery.MAX_LIMIT));

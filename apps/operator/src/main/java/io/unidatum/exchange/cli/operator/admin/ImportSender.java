@@ -1,8 +1,9 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.bank.plan.ImportPlan;
+import io.unidatum.exchange.cli.bank.statement.Asset;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -21,7 +22,7 @@ final class ImportSender {
     static long send(
             final OperatorClient client,
             final List<ImportPlan.Credit> credits,
-            final AssetView asset,
+            final Asset asset,
             final String label,
             final long checkedSequence,
             final Consumer<ImportProgress> progress) {
@@ -35,7 +36,7 @@ final class ImportSender {
             final List<CompletableFuture<CommandResult>> results = batch.stream()
                     .map(each -> client.send(FundRequests.deposit(
                             each.row().account(),
-                            asset.assetId(),
+                            asset.id(),
                             each.row().amount(),
                             new FundRequests.Id(HexFormat.of().parseHex(each.id()), checkedSequence, each.reference()),
                             label)))

@@ -4,9 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.ledger.cluster.DepositLookup;
-import io.unidatum.exchange.runtime.Sha256;
 import io.unidatum.exchange.sbe.order.RejectReason;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.LongConsumer;
@@ -16,11 +14,6 @@ import java.util.function.LongConsumer;
  * accepts a command only from a sender that has searched the ledger for the id.
  */
 record OneTimeCommand(PostgresSettings postgres, DataSettings data) {
-    /** Derives an id of 32 bytes from an operator's text. The same text gives different ids for different purposes. */
-    static byte[] id(final String purpose, final String text) {
-        return Sha256.of(("io.unidatum.exchange " + purpose + "\n" + text).getBytes(StandardCharsets.UTF_8));
-    }
-
     /**
      * Sends the command, and searches the ledger only if the cluster demands it.
      *

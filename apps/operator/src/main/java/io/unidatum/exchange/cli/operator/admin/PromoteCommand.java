@@ -215,8 +215,8 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
             final String ownKey = operator.key(data).publicKeyHex();
             final boolean hasDecoin = decoin.concerns(database);
             final CompletableFuture<Void> revoked = new CompletableFuture<>();
-            final CompletableFuture<Boolean> adopted = first.thenApplyAsync(
-                    old -> adopt(new RecoveryRun(client, ownKey, database, old, hasDecoin, out())
+            final CompletableFuture<Boolean> adopted =
+                    first.thenApplyAsync(old -> adopt(new RecoveryRun(client, ownKey, database, old, hasDecoin, out())
                             .ofTakeOver(takeOver.sequence(), () -> revoked.complete(null))));
             CompletableFuture.anyOf(revoked, adopted).join();
             if (!revoked.isDone()) {

@@ -46,16 +46,32 @@ abstract class BankHarness {
         CloseHelper.close(exchange);
     }
 
+    /** Imports a file, and confirms its reading. */
     static String importFile(final String content, final String... options) throws IOException {
+        return importAsIs(
+                content,
+                Stream.concat(Stream.of("--confirm"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    static String importAsIs(final String content, final String... options) throws IOException {
         final Path file = Files.writeString(folder.resolve("payments.csv"), content);
         return admin(Stream.concat(Stream.of("import", "USD", file.toString()), Stream.of(options))
                 .toArray(String[]::new));
     }
 
+    /** Runs the first command that an import has printed for a row that is not matched. */
+    static String book(final String output) {
+        return admin(output.split("book it: exchange admin ")[1]
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .split(" "));
+    }
+
     /** Returns the amount, reference and label of each deposit that has a reference. */
     static List<String> deposits(final long account) throws SQLException {
         try (Connection connection = DriverManager.getConnection(database.url(), TestPostgres.USER, "")) {
-            new LedgerPayments(connection).await(exchange.commit(TestCommands.recordStateHash()));
+            LedgerWait.await(connection, exchange.commit(TestCommands.recordStateHash()));
             return Sql.list(
                     connection,
                     "SELECT concat_ws(' ', trim_scale(decimal8(amount)), reference, label) FROM deposits"

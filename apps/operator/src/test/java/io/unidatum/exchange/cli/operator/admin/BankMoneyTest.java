@@ -80,25 +80,24 @@ class BankMoneyTest extends BankHarness {
     }
 
     @Test
-    void shouldFlagSimilarReferencesAndLeaveReusedOnesToTheOperator() throws IOException {
-        importFile(HEADER + "2026-11-01,abc-1,RF76141003,5\n2026-11-01,Rent,RF76141003,9\n", "--credit");
+    void shouldLeaveSimilarAndReusedReferencesToTheOperator() throws IOException {
+        importFile(HEADER + "2026-10-01,abc-1,RF76141003,5\n2026-11-01,Rent,RF76141003,9\n", "--credit");
 
         assertThat(importFile(HEADER + """
                         2026-11-02,ABC 1,RF76141003,5
                         2026-11-02,xyz/2,RF76141003,6
                         2026-11-02,XYZ2,RF76141003,6
-                        2026-11-02,XYZ2,RF76141003,6
+                        2026-11-02,xyz/2,RF76141003,6
                         2026-12-01,Rent,RF76141003,9
                         2026-11-01,,RF76141003,9
                         """))
-                .startsWith("Would credit 4 payments, 26 USD")
+                .startsWith("Would credit 1 payment, 6 USD")
                 .contains(
-                        "Warning: line 2: the reference \"ABC 1\" is similar to \"abc-1\", which was credited before",
-                        "Warning: line 3: the reference \"xyz/2\" is similar to \"XYZ2\" in line 4",
-                        "Not matched: line 5 (6 USD): it repeats an earlier row",
-                        "Not matched: line 6 (9 USD): its reference \"Rent\" was credited to account 1003");
-        assertThat(importFile(HEADER + "2026-11-01,,RF76141003,9\n"))
-                .contains("Warning: line 2: this account was credited the same amount before");
+                        "Not matched: line 2 (5 USD): it may repeat the payment of 5 USD",
+                        "Not matched: line 4 (6 USD): it may repeat line 3",
+                        "Not matched: line 5 (6 USD): it may repeat line 3",
+                        "Not matched: line 6 (9 USD): its reference \"Rent\" was credited to account 1003",
+                        "Not matched: line 7 (9 USD): it may repeat the payment of 9 USD");
     }
 
     @Test
@@ -109,7 +108,7 @@ class BankMoneyTest extends BankHarness {
         assertThat(importFile(airdrop, "--label", "Frühling", "--credit"))
                 .contains("account 2 belongs to the exchange", "there is no account 7777");
         assertThat(importFile(airdrop, "--label", "Frühling", "--credit")).startsWith("Nothing to credit");
-        assertThat(importFile(airdrop, "--label", "Summer", "--credit")).contains("Warning: line 2: this account");
+        assertThat(importFile(airdrop, "--label", "Summer", "--credit")).startsWith("Credited 2 payments");
         assertThat(deposits(1004)).containsExactly("2.5 Frühling Frühling", "2.5 Summer Summer");
     }
 
@@ -157,7 +156,7 @@ class BankMoneyTest extends BankHarness {
         assertThat(admin("deposit", "1009", "USD", "4", "--id", hash)).contains("DUPLICATE_DEPOSIT");
         admin("deposit", "1009", "USD", "500", "--id", "wire-17");
         assertThat(importFile("date,account,amount\n" + LocalDate.now().minusDays(2) + ",1009,500"))
-                .contains("credited the same amount before (wire-17)");
+                .contains("Not matched: line 2 (500 USD): it may repeat the payment of 500 USD that was booked");
     }
 
     @Test
@@ -183,7 +182,7 @@ class BankMoneyTest extends BankHarness {
     @Test
     void shouldWarnOfAPaymentByHandThatResemblesAnImportedOne() throws IOException {
         assertThat(importFile("account,amount,reference\n1014,8,Lot 3\n1014,9,Lot 3\n", "--credit"))
-                .contains("line 2: the reference \"Lot 3\" is also in line 3, for the same account");
+                .startsWith("Credited 2 payments");
 
         assertThat(admin("deposit", "1014", "USD", "8", "--id", "customer's text"))
                 .contains("is credited", "credited the same amount before (Lot 3)");
@@ -258,8 +257,8 @@ class BankMoneyTest extends BankHarness {
         try (TestSession gateway = cluster.connect(cluster.gatewayKey());
                 Connection connection = DriverManager.getConnection(database.url(), TestPostgres.USER, "")) {
             final TestCommands.Command request = TestCommands.requestWithdrawal(account, USD, 10_000_000_000L, "DE03");
-            new LedgerPayments(connection)
-                    .await(ExchangeTestCluster.accept(gateway, request).lastSequence());
+            LedgerWait.await(
+                    connection, ExchangeTestCluster.accept(gateway, request).lastSequence());
             return Sql.find(connection, "SELECT max(withdrawal_id) FROM withdrawals", row -> row.getString(1));
         }
     }

@@ -256,7 +256,7 @@ class LostRestrictionsTest {
 
         private void awaitLedger() throws SQLException {
             try (Connection connection = postgres.connect(database.name())) {
-                new LedgerPayments(connection).await(exchange.commit(TestCommands.recordStateHash()));
+                LedgerWait.await(connection, exchange.commit(TestCommands.recordStateHash()));
             }
         }
 

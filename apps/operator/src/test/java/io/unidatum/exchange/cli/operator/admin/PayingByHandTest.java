@@ -244,8 +244,8 @@ class PayingByHandTest {
         try (TestSession gateway = cluster.connect(cluster.gatewayKey());
                 Connection connection = ledger.getConnection()) {
             final TestCommands.Command request = TestCommands.requestWithdrawal(account, USD, 10_000_000_000L, "DE03");
-            new LedgerPayments(connection)
-                    .await(ExchangeTestCluster.accept(gateway, request).lastSequence());
+            LedgerWait.await(
+                    connection, ExchangeTestCluster.accept(gateway, request).lastSequence());
             final long id = Sql.number(connection, "SELECT max(withdrawal_id) FROM withdrawals");
             change(
                     "INSERT INTO withdrawal_checks VALUES (?, ?, '', 'checks')"

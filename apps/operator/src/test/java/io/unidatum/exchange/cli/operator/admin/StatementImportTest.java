@@ -28,56 +28,114 @@ class StatementImportTest extends BankHarness {
     private static final String HEADER = "Date,Description,Amount\n";
 
     @Test
-    void shouldStopUntilAMeaningIsStatedAndThenKeepIt() throws IOException, SQLException {
-        final String header = "Date,Sender,Description,Amount,Charge\n";
+    void shouldCreditOnlyByAConfirmedReading() throws IOException, SQLException {
+        final String header = "Date,Sender,Description,Amount,Díj\n";
         final String file = header + "2026-01-02,Ann <b>,%s,100.00,1.50\n".formatted(reference(1001));
 
-        assertThat(importFile(file, "--credit"))
-                .contains("nothing is credited", "the column \"Charge\" has \"1.50\"", "Column 5 \"Charge\": not used");
-        assertThat(importFile(file, "--column", "Charge=fee")).startsWith("Would credit 1 payment, 98.5 USD");
-        assertThat(importFile(file)).as("a preview keeps nothing").contains("nothing is credited");
-        importFile(file, "--column", "Charge=fee", "--credit");
+        assertThat(importAsIs(file, "--credit"))
+                .contains("nothing is credited", "--confirm", "Column 5 \"Díj\": ignore; for example \"1.50\"");
+        assertThat(importAsIs(file, "--column", "Díj=fee")).startsWith("Would credit 1 payment, 98.5 USD");
+        assertThat(importAsIs(file, "--credit")).as("a preview keeps nothing").contains("nothing is credited");
+        importAsIs(file, "--column", "Díj=fee", "--confirm", "--credit");
 
-        assertThat(importFile(file.replace("01-02", "01-22").replace(',', ';').toUpperCase(Locale.ROOT), "--credit"))
-                .startsWith("Credited 1 payment, 98.5 USD");
-        assertThat(importFile(file.replace("Charge", "Toll"))).contains("nothing is credited");
+        final String later = file.replace("01-02", "01-22").replace(',', ';').toUpperCase(Locale.ROOT);
+        assertThat(importAsIs(later, "--column", "Díj=ignore", "--credit")).contains("nothing is credited");
+        assertThat(importAsIs(later.replace('.', ','), "--credit")).contains("nothing is credited", "mark comma");
+        assertThat(importAsIs(later, "--credit")).startsWith("Credited 1 payment, 98.5 USD");
+        assertThat(importAsIs(file.replace("Díj", "Toll"), "--credit")).contains("nothing is credited");
+        admin("create-asset", "91", "SEK", "--decimals", "2");
+        assertThat(admin("import", "SEK", folder.resolve("payments.csv").toString(), "--credit"))
+                .contains("nothing is credited");
         assertThat(deposits(1001)).hasSize(2);
         assertThat(text("SELECT payer FROM desk.imported_payments WHERE account_id = 1001 ORDER BY paid_on"))
                 .isEqualTo("Ann <b>");
     }
 
     @Test
-    void shouldRecogniseAPaymentWhoseColumnsWereReadDifferently() throws IOException, SQLException {
-        final String header = "Date,Memo,Amount,Díj,Azonosító\n";
-        final String first = "2026-02-02,%s,100.00,2.00,A-1\n".formatted(reference(1002));
-        final String twin = first.replace("A-1", "A-2");
-        // Without the unknown columns, the row gets the id that version 0.5.0 gave it with them.
-        importFile("Date,Memo,Amount\n2026-02-02,%s,100.00".formatted(reference(1002)), "--credit");
+    void shouldConfirmNoFileInAnotherCurrency() throws IOException {
+        final String table = "Date,Text,Amount,Id\n2026-01-02,%s,400000.00,h1".formatted(reference(1001));
 
-        assertThat(importFile(header + first)).startsWith("Nothing to credit; 1 credited before");
-        assertThat(importFile(header + first + twin, "--column", "4=fee;5=reference", "--credit"))
-                .startsWith("Credited 1 payment, 98 USD in all, labelled \"Bank transfer\"; 1 credited before")
-                .contains("Warning: line 2: it was credited as 100 USD");
-        assertThat(importFile(header + twin + first, "--credit")).startsWith("Nothing to credit; 2 credited before");
-        assertThat(importFile(header + twin + first, "--column", "4=ignore;5=ignore", "--credit"))
-                .startsWith("Nothing to credit; 2 credited before");
+        assertThat(importFile("Account 4711, currency: HUF\n" + table, "--credit"))
+                .contains("nothing is credited: line 1 names the currency HUF");
+        assertThat(importAsIs(table, "--credit")).contains("is not confirmed");
+    }
+
+    @Test
+    void shouldNotCreditAgainWhatAnotherReadingHasCredited() throws IOException, SQLException {
+        final String file =
+                "Date,Memo,Amount,Díj,Azonosító\n2026-02-02,%s,100.00,2.00,A-1\n".formatted(reference(1002));
+        importFile(file, "--credit");
+
+        assertThat(importFile(file, "--column", "5=reference", "--credit"))
+                .startsWith("Nothing to credit; 1 credited before");
+        assertThat(importFile(file, "--column", "4=fee", "--credit"))
+                .contains("Not matched: line 2 (98 USD): another reading has credited it as 100 USD");
+        assertThat(importFile(file + "2026-02-27,%s,50.00,2.00,A-2".formatted(reference(1002)), "--credit"))
+                .startsWith("Credited 1 payment, 48 USD")
+                .contains("Not matched: line 2 (98 USD): it may repeat the payment of 100 USD");
         assertThat(deposits(1002)).hasSize(2);
     }
 
     @Test
-    void shouldCreditTheSecondPaymentOfAStandingOrderThatHadNoDates() throws IOException, SQLException {
-        final String header = "Dzień;Tytuł;Kwota\n";
+    void shouldCreditOnlyTheLaterPaymentOfAStandingOrderThatHadNoDates() throws IOException, SQLException {
         final String earlier = LocalDate.now().minusDays(3) + ";" + reference(1003) + ";50,00\n";
         final String later = LocalDate.now().plusDays(27) + ";" + reference(1003) + ";50,00\n";
-        assertThat(importFile("Tytuł;Kwota\n" + reference(1003) + ";50,00", "--label", "January", "--credit"))
-                .contains("Warning: the file has neither dates nor the bank's ids");
+        final String undated = "Tytuł;Kwota\n" + reference(1003) + ";50,00";
+        importFile(undated, "--label", "January", "--credit");
 
-        assertThat(importFile(header + later, "--label", "January")).contains("may be the date of the payment");
-        assertThat(importFile(header + later + earlier, "--column", "1=date", "--credit"))
+        assertThat(importFile(undated, "--label", "February", "--credit")).contains("it may repeat");
+        assertThat(importFile("Dzień;Tytuł;Kwota\n" + later + earlier, "--credit"))
                 .startsWith("Credited 1 payment")
-                .contains("New: line 2", "Credited before: line 3");
-        assertThat(importFile(header + earlier + later)).startsWith("Nothing to credit; 2 credited before");
+                .contains("New: line 2", "Not matched: line 3 (50 USD): it may repeat");
         assertThat(deposits(1003)).hasSize(2);
+    }
+
+    @Test
+    void shouldRecogniseARowThatWasBookedWithItsCommand() throws IOException, SQLException {
+        final String file = HEADER + "2026-11-02,Incoming %s,33.00".formatted(reference(1017));
+        importFile(file, "--credit");
+        final String longer = file.replace("Incoming", "SEPA credit Ann Lee");
+
+        final String output = importFile(longer, "--credit");
+        assertThat(output).contains("it may repeat", "book it: exchange admin deposit 1017 USD 33 --id 2026-11-02-");
+        assertThat(deposits(1017)).hasSize(1);
+        assertThat(book(output)).contains("is credited");
+        assertThat(book(output)).contains("DUPLICATE_DEPOSIT");
+        assertThat(importFile(longer, "--credit")).startsWith("Nothing to credit; 1 credited before, 0 not matched");
+    }
+
+    @Test
+    void shouldHoldBackThePaymentThatAnUnknownMarkMayRecall() throws IOException {
+        final String file =
+                "Date,Text,Amount,D/C\n2026-11-02,%s,80,CR\n2026-11-03,%<s,80,RC".formatted(reference(1018));
+
+        assertThat(importFile(file, "--credit"))
+                .startsWith("Nothing to credit; 0 credited before, 2 not matched")
+                .contains("line 2 (80 USD): line 3 may recall it");
+    }
+
+    @Test
+    void shouldKeepAPaymentsIdentityIfAnExportAddsIds() throws IOException, SQLException {
+        final String ownId = "<NtryDtls><TxDtls><Refs><AcctSvcrRef>T-1</AcctSvcrRef></Refs></TxDtls></NtryDtls></Ntry>";
+        final String without = entry("2026-11-05", "7.00", "", reference(1019));
+        final String with = entry("2026-11-06", "8.00", "E-2", reference(1019));
+        importAsIs(camt(without + with), "--credit");
+
+        assertThat(importAsIs(
+                        camt(entry("2026-11-05", "7.00", "E-1", reference(1019)) + with.replace("</Ntry>", ownId)),
+                        "--credit"))
+                .startsWith("Nothing to credit; 2 credited before, 0 not matched");
+        assertThat(deposits(1019)).hasSize(2);
+    }
+
+    @Test
+    void shouldReportAStatementThatIsMissingSinceTheLastImport() throws IOException {
+        final String head = "<Id>S%d</Id><ElctrncSeqNb>%<d</ElctrncSeqNb><Acct><Id><IBAN>DE89</IBAN></Id></Acct>";
+
+        assertThat(importAsIs(camt(head.formatted(7)), "--credit")).doesNotContain("Warning");
+        assertThat(importAsIs(camt(head.formatted(9)))).contains("between the numbers 7 and 9 are missing");
+        importAsIs(camt(head.formatted(8)), "--credit");
+        assertThat(importAsIs(camt(head.formatted(9)))).doesNotContain("Warning");
     }
 
     @Test
@@ -117,17 +175,6 @@ class StatementImportTest extends BankHarness {
     }
 
     @Test
-    void shouldRecogniseAPaymentWhoseHeadingWasRenamed() throws IOException {
-        final String row = "\n2026-09-01," + reference(1014) + ",5";
-        importFile("Viesti,Amount\n" + reference(1014) + ",5", "--label", "September", "--credit");
-
-        assertThat(importFile("Päivä,Memo,Määrä" + row, "--column", "1=date;3=amount"))
-                .contains("Warning: line 2: it may be the payment");
-        assertThat(importFile("Päivä,Viesti,Määrä" + row, "--column", "1=date;3=amount"))
-                .startsWith("Nothing to credit; 1 credited before");
-    }
-
-    @Test
     void shouldReadAStatementWithAPlaceholderForADate() throws IOException {
         assertThat(importFile("Date,Description,Amount,Status\n0001-01-01,%s,5,Pending\n2026-10-01,%<s,6,Booked"
                         .formatted(reference(1015))))
@@ -142,12 +189,12 @@ class StatementImportTest extends BankHarness {
 
         assertThat(importFile(HEADER + interest + "2026-04-03" + payment))
                 .startsWith("Nothing to credit; 0 credited before, 2 not matched")
-                .contains("line 3 (70 USD): it seems to be the payment of 70 USD that was credited before");
-        assertThat(importFile(HEADER + "2026-04-03" + payment)).contains("Warning: line 2: it may be the payment");
+                .contains("line 3 (70 USD): it may repeat the payment of 70 USD that was imported");
+        assertThat(importFile(HEADER + "2026-04-03" + payment)).contains("line 2 (70 USD): it may repeat");
         assertThat(importFile(HEADER + "2026-04-02" + payment + "2026-04-03" + payment))
                 .startsWith("Would credit 1 payment")
                 .doesNotContain("Warning");
-        assertThat(importFile(HEADER + "2026-04-09" + payment)).doesNotContain("Warning");
+        assertThat(importFile(HEADER + "2026-04-09" + payment)).startsWith("Would credit 1 payment");
         assertThat(importFile(HEADER + interest + "2026-04-05,Interest,1.00"))
                 .contains("Warning: the statement lacks 1 payment", "70 USD to account 1005 on 2026-04-02");
     }
@@ -160,14 +207,12 @@ class StatementImportTest extends BankHarness {
                 + entry("2026-05-05", "20.00", "C3", reference(1006)));
 
         assertThat(importFile(camt, "--credit"))
-                .startsWith("Credited 2 payments, 30 USD")
-                .contains(
-                        "Not matched: line 1 (10 USD): it seems to be the payment of 10 USD",
-                        "Warning: line 3: it may be the payment of 20 USD");
+                .startsWith("Credited 1 payment, 10 USD")
+                .contains("Credited before: line 1", "line 3 (20 USD): it may repeat");
         assertThat(importFile(camt, "--credit")).startsWith("Nothing to credit; 2 credited before, 1 not matched");
         assertThat(importFile("Id,Description,Amount\nQ9,%s,20.00".formatted(reference(1006))))
-                .contains("Warning: line 2: it may be the payment of 20 USD");
-        assertThat(deposits(1006)).hasSize(4);
+                .contains("line 2 (20 USD): it may repeat");
+        assertThat(deposits(1006)).hasSize(3);
     }
 
     @Test
@@ -195,16 +240,15 @@ class StatementImportTest extends BankHarness {
     }
 
     @Test
-    void shouldWarnOfAPaymentToABlockedAccount() throws IOException {
+    void shouldSayThatAnAccountIsBlocked() throws IOException {
         admin("kill-switch", "1010");
 
-        assertThat(importFile(HEADER + "2026-08-01," + reference(1010) + ",5"))
-                .contains("Warning: line 2: account 1010 is blocked");
+        assertThat(importFile(HEADER + "2026-08-01," + reference(1010) + ",5")).contains("; the account is blocked");
     }
 
     @Test
     void shouldReportItsProgress() {
-        final String[] arguments = {"admin", "import", "USD", "-", "--label", "Progress", "--credit"};
+        final String[] arguments = {"admin", "import", "USD", "-", "--label", "Progress", "--confirm", "--credit"};
         final CommandLine command = OperatorCommandLine.of(environment, arguments);
         final ImportAction action = command.getSubcommands()
                 .get("admin")

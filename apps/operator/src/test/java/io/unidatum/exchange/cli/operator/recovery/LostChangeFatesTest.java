@@ -36,7 +36,7 @@ class LostChangeFatesTest {
             people.customer_check people.support_request
             people.attempt people.challenge people.device people.link people.message
             people.withdrawal_confirmation people.withdrawal_mail
-            desk.names desk.notes desk.imported_payments desk.column_meanings
+            desk.names desk.notes desk.imported_payments desk.column_meanings desk.imported_statements
             """;
     private static final String REPEATED_BY_THE_PROCESSES = """
             Genesis OpenSender SetConnection AcknowledgeJournal ReportJournalSpace RecordStateHash
