@@ -2,12 +2,12 @@
 
 import { h, options } from '../dom.js';
 import { sentence } from '../errors.js';
-import { capital, figure, hint, label, table } from './table.js';
+import { figure, hint, label, table } from './table.js';
 
 /**
  * @typedef {{ number: number, heading: string, meaning: string, samples: string[] }} Column
- * @typedef {{ confirmed: boolean, columns: Column[], decimalMark?: string, dateOrder?: string, balances: string,
- *   meanings: string[] }} Reading
+ * @typedef {{ confirmed: boolean, columns: Column[], decimalMark?: string, dateOrder?: string, balances: string
+ *   }} Reading
  * @typedef {{ line: number, date?: string, payer: string, text: string, amount?: string, account?: string,
  *   outcome: string, remark?: string, command?: string }} Row
  * @typedef {{ asset: string, stops: string[], reading?: Reading, notes: string[], rows: Row[] }} Review
@@ -27,9 +27,13 @@ const NAMES = {
   fee: 'Fee to deduct',
   balance: 'Running balance',
   direction: 'Credit or debit mark',
+  status: 'Status',
+  currency: 'Currency',
+  date: 'Date',
   reference: 'Bank’s id',
   text: 'Payer’s text',
   account: 'Customer’s account here',
+  payer: 'Payer',
   ignore: 'Ignore',
 };
 
@@ -113,13 +117,12 @@ function list(number, meaning, place, state) {
  * @param {State} [state]
  */
 function readingOf(reading, state) {
-  const names = Object.fromEntries(reading.meanings.map((each) => [each, NAMES[each] ?? capital(each)]));
   const columns = reading.columns.map(({ number, heading, meaning, samples }) => {
     const [kind] = meaning.split(':');
     return [
       heading || `Column ${number}`,
       [
-        choice(number, `Meaning of column ${number}`, names, kind, state),
+        choice(number, `Meaning of column ${number}`, NAMES, kind, state),
         ...(LISTS[kind] ?? []).map((_, at) => list(number, meaning, at + 1, state)),
       ],
       samples.flatMap((sample, at) => [at > 0 && ' · ', h('bdi', {}, sample)]),

@@ -12,7 +12,6 @@ COMMENT ON COLUMN desk.column_meanings.asset_id IS 'Null if version 0.6.0 wrote 
 
 COMMENT ON COLUMN desk.imported_payments.reading IS
   'The parts of the reading on which ids depend, or camt.053; null if imported before version 0.6.0';
-CREATE INDEX imported_payments_file ON desk.imported_payments (file_hash);
 
 CREATE TABLE desk.imported_statements (
   asset_id        integer     NOT NULL,

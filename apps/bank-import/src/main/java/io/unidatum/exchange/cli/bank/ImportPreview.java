@@ -1,68 +1,53 @@
 package io.unidatum.exchange.cli.bank;
 
-import io.unidatum.exchange.cli.bank.camt.CamtFile;
-import io.unidatum.exchange.cli.bank.plan.ImportOrigin;
-import io.unidatum.exchange.cli.bank.plan.ImportPlan;
-import io.unidatum.exchange.cli.bank.plan.ImportPlanner;
-import io.unidatum.exchange.cli.bank.plan.LedgerPayments;
-import io.unidatum.exchange.cli.bank.statement.PaymentRow;
+import io.unidatum.exchange.cli.bank.statement.BankFile;
+import io.unidatum.exchange.cli.bank.statement.CamtFile;
+import io.unidatum.exchange.cli.bank.statement.ReadingReport;
 import io.unidatum.exchange.cli.bank.statement.Statement;
-import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A planned import. It describes itself as text for the command line, and as a table for the operators' page. */
-public record ImportPreview(BankFile file, ImportOrigin origin, ImportPlan plan, List<String> warnings) {
+public record ImportPreview(Connection connection, BankFile file, ImportOrigin origin, ImportPlan plan) {
     private static final int SHOWN_HASH_LENGTH = 16;
     private static final String OWED = """
-            SELECT coalesce(sum(available::numeric + held), 0) FROM balances WHERE asset_id = ? AND account_id >= ?""";
+            SELECT decimal8(1) * (? + coalesce(sum(available::numeric + held), 0))
+            FROM balances WHERE asset_id = ? AND account_id >= ?""";
 
     /**
-     * Plans an import. The ledger must have caught up with the cluster.
+     * The preview for the operators' page. It names payers, so it is neither stored nor logged.
      *
-     * @param accounts the status of each of the file's accounts that exists.
+     * @param stops the reasons why nothing can be credited.
+     * @param reading null for camt.053.
      */
-    public static ImportPreview of(
-            final Connection connection,
-            final BankFile file,
-            final String label,
-            final Map<Long, AccountStatus> accounts)
+    public record Review(
+            String asset, List<String> stops, ReadingReport reading, List<String> notes, List<ImportPlan.Row> rows) {}
+
+    /** Plans an import. The ledger must have caught up with the cluster. */
+    public static ImportPreview of(final Connection connection, final BankFile file, final String label)
             throws SQLException {
         final Statement statement = file.statement();
         final ImportOrigin origin = new ImportOrigin(file.hash(), statement.layout(), statement.reading(), label);
-        final ImportPlan plan = new ImportPlanner(new LedgerPayments(connection), file.asset(), origin, accounts)
-                .plan(statement.rows());
-        final List<String> warnings =
-                new ArrayList<>(file.camt() == null ? List.of() : file.camt().warnings(connection));
-        warnings.addAll(plan.warnings());
-        return new ImportPreview(file, origin, plan, warnings);
-    }
-
-    /** Returns the reasons why nothing can be credited or confirmed. */
-    public List<String> stops() {
-        return file.statement().stops();
-    }
-
-    /** Keeps the reading for all files with this header and asset, unless it is kept already. */
-    public void confirm(final Connection connection, final String author) throws SQLException {
-        if (!file.isConfirmed()) {
-            file.csv().confirm(connection, author);
+        final ImportPlan plan =
+                new ImportPlanner(new LedgerPayments(connection), file.asset(), origin).plan(statement.rows());
+        if (file.camt() != null) {
+            plan.warnings().addAll(0, file.camt().warnings(connection));
         }
+        return new ImportPreview(connection, file, origin, plan);
     }
 
     /** Records the file's statements and new payments. Call this before the payments are credited. */
-    public void record(final Connection connection, final String author) throws SQLException {
+    public void record(final String author) throws SQLException {
         if (file.camt() != null) {
             file.camt().record(connection);
         }
@@ -80,77 +65,61 @@ public record ImportPreview(BankFile file, ImportOrigin origin, ImportPlan plan,
                 + " in all, labelled \"" + origin.label() + "\"; " + others();
     }
 
-    /**
-     * Lists the warnings and every row. An approval compares and stores this text, so it has nothing that trading
-     * changes, and no remittance text.
-     */
+    /** Lists every row. An approval compares and stores this text, so it has no balance and no remittance text. */
     public String details() {
         final List<String> lines = new ArrayList<>();
         lines.add("File: SHA-256 " + origin.fileHash().substring(0, SHOWN_HASH_LENGTH) + ", read as "
                 + (file.csv() == null ? CamtFile.NAME : file.csv().report().summary()));
-        warnings.forEach(warning -> lines.add("Warning: " + warning));
-        for (final ImportPlan.Unmatched each : plan.unmatched()) {
-            final PaymentRow row = each.row();
-            lines.add("Not matched: line " + row.line()
-                    + (row.kind() == PaymentRow.Kind.CREDIT
-                            ? " (" + file.asset().format(row.amount()) + ")"
-                            : "") + ": "
-                    + each.reason() + (each.command() == null ? "" : ". If it is due, book it: " + each.command()));
+        plan.warnings().forEach(warning -> lines.add("Warning: " + warning));
+        for (final ImportPlan.Row row : plan.rows(ImportPlan.UNMATCHED)) {
+            final String amount = row.command() == null ? "" : " (" + amount(row.amount()) + ")";
+            final String advice = row.command() == null ? "" : ". If it is due, book it: " + row.command();
+            lines.add("Not matched: line " + row.line() + amount + ": " + row.remark() + advice);
         }
-        for (final ImportPlan.Credit credit : plan.credits()) {
-            final PaymentRow row = credit.row();
-            lines.add("New: line " + row.line() + ": " + file.asset().format(row.amount()) + " to account "
-                    + row.account() + " (" + credit.reference() + ")"
-                    + (credit.note() == null ? "" : "; " + credit.note()));
+        final Iterator<ImportPlan.Credit> credits = plan.credits().iterator();
+        for (final ImportPlan.Row row : plan.rows(ImportPlan.NEW)) {
+            lines.add("New: line " + row.line() + ": " + amount(row.amount()) + " to account " + row.account() + " ("
+                    + credits.next().reference() + ")" + (row.remark() == null ? "" : "; " + row.remark()));
         }
-        addNumbers(lines, "Credited before", plan.repeated());
-        addNumbers(lines, "Debits, left out", plan.debits());
+        addNumbers(lines, "Credited before", plan.rows(ImportPlan.REPEATED));
+        addNumbers(lines, "Debits, left out", plan.rows(ImportPlan.DEBIT));
         return String.join("\n", lines);
     }
 
-    /** Returns the reading with a line for each column, or nothing for camt.053. */
-    public Optional<String> reading() {
-        return Optional.ofNullable(file.csv()).map(csv -> csv.report().text());
-    }
-
     /** Compares the statement's closing balance, if it has one, with the customers' balances after the import. */
-    public Optional<String> comparison(final Connection connection) throws SQLException {
+    public Optional<String> comparison() throws SQLException {
         final BigDecimal closing = file.statement().closing();
         if (closing == null) {
             return Optional.empty();
         }
         final BigDecimal owed = Sql.find(
-                        connection,
-                        OWED,
-                        row -> row.getBigDecimal(1),
-                        file.asset().id(),
-                        ReservedAccounts.FIRST_CUSTOMER)
-                .multiply(Decimal8.toBigDecimal(1))
-                .add(Decimal8.toBigDecimal(plan.total()));
-        final BigDecimal surplus = closing.subtract(owed);
+                connection,
+                OWED,
+                row -> row.getBigDecimal(1),
+                plan.total(),
+                file.asset().id(),
+                ReservedAccounts.FIRST_CUSTOMER);
+        final BigDecimal lack = owed.subtract(closing);
         return Optional.of("Closing balance: " + amount(closing) + ". With the new payments, the books owe"
                 + " customers " + amount(owed) + ". This bank account "
-                + (surplus.signum() < 0 ? "is " + amount(surplus.negate()) + " short of that" : "covers that"));
+                + (lack.signum() > 0 ? "is " + amount(lack) + " short of that" : "covers that"));
     }
 
-    public ImportReview review(final Connection connection, final List<String> stops) throws SQLException {
+    public Review review(final List<String> stops) throws SQLException {
         final List<String> notes = Stream.concat(
-                        warnings.stream().map(warning -> "Warning: " + warning), comparison(connection).stream())
+                        plan.warnings().stream().map(warning -> "Warning: " + warning), comparison().stream())
                 .toList();
-        return new ImportReview(
-                file.asset().name(),
-                stops,
-                file.csv() == null ? null : file.csv().report(),
-                notes,
-                ImportReview.rows(plan));
+        final ReadingReport reading = file.csv() == null ? null : file.csv().report();
+        return new Review(file.asset().name(), stops, reading, notes, plan.rows());
     }
 
     private String others() {
-        return plan.repeated().size() + " credited before, " + plan.unmatched().size() + " not matched, "
-                + Plural.of(plan.debits().size(), "debit");
+        return plan.rows(ImportPlan.REPEATED).size() + " credited before, "
+                + plan.rows(ImportPlan.UNMATCHED).size() + " not matched, "
+                + Plural.of(plan.rows(ImportPlan.DEBIT).size(), "debit");
     }
 
-    private static void addNumbers(final List<String> lines, final String title, final List<PaymentRow> rows) {
+    private static void addNumbers(final List<String> lines, final String title, final List<ImportPlan.Row> rows) {
         if (!rows.isEmpty()) {
             lines.add(title
                     + (rows.size() == 1 ? ": line " : ": lines ")
@@ -159,6 +128,10 @@ public record ImportPreview(BankFile file, ImportOrigin origin, ImportPlan plan,
     }
 
     private String amount(final BigDecimal value) {
-        return value.stripTrailingZeros().toPlainString() + " " + file.asset().name();
+        return amount(value.stripTrailingZeros().toPlainString());
+    }
+
+    private String amount(final String value) {
+        return value + " " + file.asset().name();
     }
 }

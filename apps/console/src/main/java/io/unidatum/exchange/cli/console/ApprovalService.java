@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
-import io.unidatum.exchange.cli.bank.ImportReview;
+import io.unidatum.exchange.cli.bank.ImportPreview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
@@ -63,7 +63,7 @@ final class ApprovalService {
     record Preview(String command, String effect, String second) {}
 
     /** A preview with the table of an import, which is null for other actions. Only the preview may be stored. */
-    record Review(Preview preview, ImportReview table) {}
+    record Review(Preview preview, ImportPreview.Review table) {}
 
     /** Either the output of an executed action or the id of the request that awaits approval. */
     record Outcome(String result, Long waiting) {}

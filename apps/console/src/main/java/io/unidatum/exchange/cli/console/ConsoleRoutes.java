@@ -1,7 +1,8 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
-import io.unidatum.exchange.cli.bank.ImportReview;
+import io.unidatum.exchange.cli.bank.ImportPlan;
+import io.unidatum.exchange.cli.bank.ImportPreview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.runtime.health.HealthStatus;
@@ -25,7 +26,7 @@ final class ConsoleRoutes {
     private final RevenueService revenue;
 
     /** The preview of an import. {@code owners} has the names and e-mail addresses of the accounts in its rows. */
-    record ShownImport(String command, String effect, String second, ImportReview review, Object owners) {}
+    record ShownImport(String command, String effect, String second, ImportPreview.Review review, Object owners) {}
 
     ConsoleRoutes(
             final AdminRunner runner,
@@ -113,7 +114,7 @@ final class ConsoleRoutes {
         if (review.table() == null) {
             return review.preview();
         }
-        final Stream<String> accounts = review.table().rows().stream().map(ImportReview.Row::account);
+        final Stream<String> accounts = review.table().rows().stream().map(ImportPlan.Row::account);
         return new ShownImport(
                 review.preview().command(),
                 review.preview().effect(),

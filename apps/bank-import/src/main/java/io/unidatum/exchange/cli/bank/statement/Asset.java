@@ -5,26 +5,11 @@ import java.math.BigDecimal;
 
 /** The asset in which a file is credited. An amount may have at most {@code decimals} decimals. */
 public record Asset(int id, String name, int decimals) {
-    /** Converts an amount to units of 10<sup>-8</sup>. */
-    public long units(final BigDecimal amount) throws UnreadableRow {
-        final BigDecimal exact = amount.stripTrailingZeros();
-        if (exact.scale() > decimals) {
-            throw new UnreadableRow(exact.toPlainString() + " has more decimals than the " + decimals + " of " + name);
-        }
-        try {
-            return Decimal8.fromBigDecimal(exact);
-        } catch (final ArithmeticException ex) {
-            throw new UnreadableRow(exact.toPlainString() + " is more than an account can hold");
-        }
-    }
-
-    /** Converts an amount that is not credited. Returns 0 if the asset cannot express it. */
-    public long unitsOrZero(final BigDecimal amount) {
-        try {
-            return units(amount);
-        } catch (final UnreadableRow ex) {
-            return 0;
-        }
+    /** Converts an amount's size to units of 10<sup>-8</sup>. Returns 0 if the asset cannot express it. */
+    long units(final BigDecimal amount) {
+        final BigDecimal size = amount.abs().stripTrailingZeros();
+        final boolean fits = size.scale() <= decimals && size.compareTo(Decimal8.toBigDecimal(Long.MAX_VALUE)) <= 0;
+        return fits ? Decimal8.fromBigDecimal(size) : 0;
     }
 
     /** Returns a text such as {@code 12.5 USD}. */

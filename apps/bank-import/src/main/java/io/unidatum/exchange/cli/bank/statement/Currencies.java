@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.bank.statement;
 
 import java.util.Currency;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the currency that a file names with the asset that is being credited. */
-public final class Currencies {
+final class Currencies {
     /** The currencies that countries use today, by their codes. */
     private static final Map<String, Currency> CURRENT = Stream.of(Locale.getISOCountries())
             .map(country ->
@@ -39,17 +38,13 @@ public final class Currencies {
     private Currencies() {}
 
     /** Whether a text is a currency's code or sign. */
-    public static boolean isKnown(final String text) {
+    static boolean isKnown(final String text) {
         final String upper = text.toUpperCase(Locale.ROOT);
         return CURRENT.containsKey(upper) || SIGNS.containsKey(upper);
     }
 
-    public static boolean isSign(final String text) {
-        return SIGNS.containsKey(text.toUpperCase(Locale.ROOT));
-    }
-
     /** Returns the codes of the currencies whose English names, such as "Swiss Franc", occur in a text. */
-    public static List<String> spelledOutIn(final String text) {
+    static Stream<String> spelledOutIn(final String text) {
         final String lower = text.toLowerCase(Locale.ROOT);
         // "Euro" alone occurs in the names of banks and companies.
         return CURRENT.values().stream()
@@ -57,11 +52,10 @@ public final class Currencies {
                 .filter(currency ->
                         lower.contains(currency.getDisplayName(Locale.ENGLISH).toLowerCase(Locale.ROOT)))
                 .map(Currency::getCurrencyCode)
-                .sorted()
-                .toList();
+                .sorted();
     }
 
-    public static boolean means(final String text, final String asset) {
+    static boolean means(final String text, final String asset) {
         final String assets = SIGNS.get(text.toUpperCase(Locale.ROOT));
         return text.equalsIgnoreCase(asset) || assets != null && asset.matches(assets);
     }

@@ -15,7 +15,9 @@ import java.util.List;
 public record Statement(String layout, String reading, List<PaymentRow> rows, BigDecimal closing, List<String> stops) {
     public static final int MAX_ROWS = 10_000;
 
-    public static UserError tooManyRows() {
-        return new UserError("the file has more than " + MAX_ROWS + " rows: split it between two days");
+    public static void requireFewEnough(final int rows) {
+        if (rows > MAX_ROWS) {
+            throw new UserError("the file has more than " + MAX_ROWS + " rows: split it between two days");
+        }
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Normalises the texts of a file, for comparisons and for messages. */
 public final class Texts {
-    private static final int MAX_QUOTED_LENGTH = 40;
+    static final int SHORT = 40;
     private static final Pattern BLANKS = Pattern.compile("[\\s\\u0085\\p{Z}]");
     private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}");
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
@@ -70,15 +70,11 @@ public final class Texts {
 
     /** Quotes a text for a message, shortened if it is long. */
     public static String quote(final String text) {
-        return "\"" + shorten(text) + "\"";
-    }
-
-    public static String shorten(final String text) {
-        return shorten(text, MAX_QUOTED_LENGTH);
+        return "\"" + shorten(text, SHORT) + "\"";
     }
 
     /** Cuts a text after so many characters, but not within a surrogate pair. */
-    public static String shorten(final String text, final int length) {
+    static String shorten(final String text, final int length) {
         if (text.length() <= length) {
             return text;
         }

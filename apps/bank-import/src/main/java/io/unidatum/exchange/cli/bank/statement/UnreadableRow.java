@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.bank.statement;
 
 /** Says why one row cannot be credited. The other rows are not affected. */
-public final class UnreadableRow extends Exception {
+final class UnreadableRow extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public UnreadableRow(final String reason) {
+    UnreadableRow(final String reason) {
         super(reason, null, false, false);
     }
 }

@@ -1,2 +1,5 @@
-/** The payments of a file, whatever its format. This package knows neither the formats nor the ledger. */
+/**
+ * Reads a CSV or camt.053 file of payments. {@code Proposal} guesses the reading of a CSV file, and {@code RowReader}
+ * applies a reading without guessing. Start at {@link io.unidatum.exchange.cli.bank.statement.BankFile}.
+ */
 package io.unidatum.exchange.cli.bank.statement;

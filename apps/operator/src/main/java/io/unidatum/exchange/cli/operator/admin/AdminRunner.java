@@ -1,8 +1,8 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.BankFile;
-import io.unidatum.exchange.cli.bank.ImportReview;
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.ImportPreview;
+import io.unidatum.exchange.cli.bank.PaymentId;
+import io.unidatum.exchange.cli.bank.statement.BankFile;
 import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.LiveView;
@@ -91,7 +91,7 @@ public final class AdminRunner implements AutoCloseable {
      * @param movement the funds that it moves, or null.
      * @param review the table of an import, or null.
      */
-    public record Plan(String command, String effect, String outcome, Movement movement, ImportReview review) {
+    public record Plan(String command, String effect, String outcome, Movement movement, ImportPreview.Review review) {
         /** Creates the plan of an action that is not an import. */
         public Plan(final String command, final String effect, final String outcome, final Movement movement) {
             this(command, effect, outcome, movement, null);
@@ -144,7 +144,7 @@ public final class AdminRunner implements AutoCloseable {
         return new Plan(toShellCommand(words), shown, shown, null, review(action));
     }
 
-    private static ImportReview review(final AdminAction action) {
+    private static ImportPreview.Review review(final AdminAction action) {
         return action instanceof ImportAction importing ? importing.review() : null;
     }
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.WithdrawalStanding.Ending;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
@@ -275,7 +275,7 @@ final class EndWithdrawalAction extends AdminAction implements UsesRunningSettin
         final String notOpen = "there is no open withdrawal " + id;
         final Optional<EndedWithdrawal> ended;
         try (Connection connection = database().getConnection()) {
-            LedgerWait.await(connection, view().sequence());
+            OneTimeCommand.awaitLedger(connection, view().sequence());
             ended = EndedWithdrawal.find(connection, id);
         } catch (final SQLException | UserError ex) {
             throw new UserError(notOpen + ", and the ledger cannot tell whether it has ended: " + ex.getMessage());

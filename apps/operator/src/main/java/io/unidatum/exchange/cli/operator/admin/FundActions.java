@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.plan.LedgerPayments;
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.LedgerPayments;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
@@ -78,7 +78,7 @@ final class FundActions {
         private void requireNewTransaction(final PaymentId payment, final AssetView target) {
             final long sequence = view().sequence();
             try (Connection connection = connect()) {
-                LedgerWait.await(connection, sequence);
+                OneTimeCommand.awaitLedger(connection, sequence);
                 if (new LedgerPayments(connection).hasAny(payment.storedIds())) {
                     throw Rejects.error(RejectReason.DUPLICATE_DEPOSIT);
                 }
@@ -100,22 +100,16 @@ final class FundActions {
         private Optional<String> checkReference(final PaymentId payment, final AssetView target, final long units) {
             final String reference = payment.readable();
             try (Connection connection = connect()) {
-                final LedgerPayments ledger = new LedgerPayments(connection);
-                if (ledger.isBeingImported(account, units)) {
-                    LedgerWait.await(connection, view().sequence());
+                final EarlierDeposits earlier = new EarlierDeposits(connection, account, target.assetId(), units);
+                if (earlier.isBeingImported()) {
+                    OneTimeCommand.awaitLedger(connection, view().sequence());
                 }
                 // Two ids that differ only in what a statement cannot show are different payments.
                 final boolean isWhole = reference.equals(payment.typed());
-                if (isWhole && ledger.has(reference, account, target.assetId(), units)) {
+                if (isWhole && earlier.has(reference)) {
                     throw Rejects.error(RejectReason.DUPLICATE_DEPOSIT);
                 }
-                final Optional<String> alike = ledger.importedRecently(account, target.assetId(), units)
-                        .map(imported -> "this account was credited the same amount before (" + imported + ")");
-                return ledger.similar(reference)
-                        .map(similar -> "the reference \"" + reference + "\" is similar to \"" + similar
-                                + "\", which was credited before")
-                        .or(() -> alike)
-                        .map(Echo::warning);
+                return earlier.resemblance(reference).map(Echo::warning);
             } catch (final SQLException ex) {
                 return Optional.of(Echo.warning("the ledger could not be searched for this and similar references"));
             }

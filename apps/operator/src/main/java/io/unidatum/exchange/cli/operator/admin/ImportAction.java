@@ -1,15 +1,10 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.BankFile;
+import io.unidatum.exchange.cli.bank.ImportPlan;
 import io.unidatum.exchange.cli.bank.ImportPreview;
-import io.unidatum.exchange.cli.bank.ImportReview;
-import io.unidatum.exchange.cli.bank.csv.Balances;
-import io.unidatum.exchange.cli.bank.csv.Corrections;
-import io.unidatum.exchange.cli.bank.csv.DateOrder;
-import io.unidatum.exchange.cli.bank.csv.DecimalMark;
-import io.unidatum.exchange.cli.bank.plan.ImportPlan;
 import io.unidatum.exchange.cli.bank.statement.Asset;
-import io.unidatum.exchange.cli.bank.statement.PaymentRow;
+import io.unidatum.exchange.cli.bank.statement.BankFile;
+import io.unidatum.exchange.cli.bank.statement.Corrections;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
@@ -17,8 +12,6 @@ import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReadableTexts;
-import io.unidatum.exchange.protocol.StateQuery;
-import io.unidatum.exchange.sbe.common.AccountStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,9 +21,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,33 +60,10 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
             paramLabel = "TEXT",
             description = "Shown to customers with each payment. Default: Bank transfer. A file without dates or "
                     + "references needs one, and is credited once per label")
-    private String label;
+    private String label = "";
 
-    @Option(names = "--decimal-mark", paramLabel = "MARK", description = "point or comma, in the amounts of a CSV file")
-    private DecimalMark mark;
-
-    @Option(
-            names = "--date-order",
-            paramLabel = "FIRST",
-            description = "day or month, whichever comes first in the dates of a CSV file")
-    private DateOrder order;
-
-    @Option(
-            names = "--column",
-            paramLabel = "COLUMN=MEANING",
-            split = Corrections.SEPARATOR,
-            hideParamSyntax = true,
-            description = "The meaning of a column, given by its heading or number: amount, credit, debit, fee, "
-                    + "balance, direction, status, type, currency, date, reference, text, account, payer or ignore. "
-                    + "List the marks of credits and of debits as in direction:K:T, the booked statuses as in "
-                    + "status:Sent,Done, and the asset's names as in currency:EUR,978. Can be repeated")
-    private List<String> columns = new ArrayList<>();
-
-    @Option(
-            names = "--balances",
-            paramLabel = "USE",
-            description = "check or ignore the balances in a CSV file. Ignore those of an export that leaves rows out")
-    private Balances balances;
+    @Mixin
+    private Corrections corrections;
 
     @Option(names = "--confirm", description = "Confirm the reading, for all CSV files with this header and asset")
     private boolean confirm;
@@ -106,7 +74,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     private byte[] uploaded;
     private long maxTotal = Long.MAX_VALUE;
     private Movement movement;
-    private ImportReview review;
+    private ImportPreview.Review review;
     private Consumer<ImportProgress> progress;
 
     /**
@@ -132,7 +100,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     }
 
     /** Returns the preview of a dry run, or null if the file could not be read. */
-    ImportReview review() {
+    ImportPreview.Review review() {
         return review;
     }
 
@@ -145,49 +113,42 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         final long sequence = view.sequence();
         try (Connection connection =
                 postgres.connections(data, "exchange-import").getConnection()) {
-            final BankFile payments = BankFile.read(
-                    connection,
-                    uploaded == null ? readFile() : uploaded,
-                    target,
-                    new Corrections(columns, mark, order, balances));
-            final Map<Long, AccountStatus> accounts = statuses(payments.accounts());
-            final long checkedSequence = LedgerWait.await(connection, sequence);
-            final ImportPreview preview = ImportPreview.of(connection, payments, label(), accounts);
-            final List<String> stops = stops(preview);
+            final byte[] content = uploaded == null ? readFile() : uploaded;
+            final BankFile payments = BankFile.read(connection, content, target, corrections);
+            final long checkedSequence = OneTimeCommand.awaitLedger(connection, sequence);
+            final ImportPreview preview = ImportPreview.of(connection, payments, label());
+            final List<String> stops = stops(payments);
             if (client != null && client.isDryRun()) {
-                propose(client, preview, stops, connection);
+                propose(client, preview, stops);
                 return;
-            }
-            if (!stops.isEmpty()) {
-                throw new UserError("nothing is credited: " + String.join("\nAlso, ", stops)
-                        + preview.reading().map(reading -> "\n" + reading).orElse(""));
-            }
-            if (preview.plan().total() > maxTotal) {
+            } else if (!stops.isEmpty()) {
+                throw new UserError("nothing is credited: " + String.join("\nAlso, ", stops) + reading(payments));
+            } else if (preview.plan().total() > maxTotal) {
                 throw new UserError("rejected, because more rows match than in the preview: review it again");
             }
             // The reading is kept first, so that an interrupted import is repeated with the same ids.
-            if (confirm) {
-                preview.confirm(connection, by());
+            if (confirm && !payments.isConfirmed()) {
+                payments.csv().confirm(connection, by());
             }
             if (credit) {
-                credit(client, preview, connection, checkedSequence);
+                credit(client, preview, checkedSequence);
             } else {
-                print(preview, connection);
+                print(preview);
             }
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         }
     }
 
-    private List<String> stops(final ImportPreview preview) {
-        final List<String> stops = new ArrayList<>(preview.stops());
-        final boolean needsLabel = preview.file().statement().rows().stream()
-                .anyMatch(row -> row.kind() == PaymentRow.Kind.CREDIT && row.needsLabel());
-        if (needsLabel && !hasLabel()) {
+    private List<String> stops(final BankFile payments) {
+        final List<String> stops = new ArrayList<>(payments.statement().stops());
+        final boolean needsLabel =
+                payments.statement().rows().stream().anyMatch(row -> row.isCredit() && row.needsLabel());
+        if (needsLabel && label.isBlank()) {
             stops.add("these payments have neither dates nor references, so only a label tells them from"
                     + " those of another file: give one with --label, and the same one if you repeat the import");
         }
-        if (credit && !confirm && !preview.file().isConfirmed()) {
+        if (credit && !confirm && !payments.isConfirmed()) {
             stops.add("the reading below is not confirmed for this header: check it, correct it with --column, and add"
                     + " --confirm");
         }
@@ -195,13 +156,9 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     }
 
     /** A stop is part of the page's preview rather than an error, because the operator resolves it there. */
-    private void propose(
-            final OperatorClient client,
-            final ImportPreview preview,
-            final List<String> stops,
-            final Connection connection)
+    private void propose(final OperatorClient client, final ImportPreview preview, final List<String> stops)
             throws SQLException {
-        review = preview.review(connection, stops);
+        review = preview.review(stops);
         final ImportPlan plan = preview.plan();
         if (!stops.isEmpty()) {
             out().println("Nothing can be credited yet");
@@ -213,37 +170,32 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         }
     }
 
-    private void print(final ImportPreview preview, final Connection connection) throws SQLException {
-        out().println(preview.text());
-        preview.reading().ifPresent(out()::println);
-        preview.comparison(connection).ifPresent(out()::println);
-        if (!preview.file().isConfirmed() && confirm) {
-            out().println("The reading is now confirmed for this header");
-        }
-        if (!preview.file().isConfirmed() && !confirm) {
-            out().println("Check the reading, and correct it with --column. Then add --confirm --credit");
+    private void print(final ImportPreview preview) throws SQLException {
+        out().println(preview.text() + reading(preview.file()));
+        preview.comparison().ifPresent(out()::println);
+        if (!preview.file().isConfirmed()) {
+            final String advice = "Check the reading, and correct it with --column. Then add --confirm --credit";
+            out().println(confirm ? "The reading is now confirmed for this header" : advice);
         } else if (!preview.plan().credits().isEmpty()) {
             out().println("Add --credit to credit them");
         }
     }
 
-    private void credit(
-            final OperatorClient client,
-            final ImportPreview preview,
-            final Connection connection,
-            final long checkedSequence)
+    private static String reading(final BankFile payments) {
+        return payments.csv() == null ? "" : "\n" + payments.csv().report().text();
+    }
+
+    private void credit(final OperatorClient client, final ImportPreview preview, final long checkedSequence)
             throws SQLException {
-        preview.record(connection, by());
-        final List<ImportPlan.Credit> credits = preview.plan().credits();
-        if (credits.isEmpty()) {
+        preview.record(by());
+        if (preview.plan().credits().isEmpty()) {
             out().println(preview.text());
             return;
         }
         final Consumer<ImportProgress> listener =
                 progress == null ? ImportProgress.printer(spec.commandLine().getErr()) : progress;
         try {
-            final long last =
-                    ImportSender.send(client, credits, preview.file().asset(), label(), checkedSequence, listener);
+            final long last = ImportSender.send(client, preview, checkedSequence, listener);
             out().println("Credited " + preview.summary() + " (sequence " + last + ")\n" + preview.details());
         } finally {
             listener.accept(ImportProgress.IDLE);
@@ -260,23 +212,9 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         }
     }
 
-    private boolean hasLabel() {
-        return label != null && !label.isBlank();
-    }
-
     private String label() {
-        return hasLabel() ? FieldText.utf8("a label", label.strip(), ReadableTexts.MAX_LABEL_LENGTH) : DEFAULT_LABEL;
-    }
-
-    /** Returns the status of those accounts that exist. */
-    private Map<Long, AccountStatus> statuses(final List<Long> numbers) {
-        final Map<Long, AccountStatus> statuses = new HashMap<>();
-        for (int first = 0; first < numbers.size(); first += StateQuery.MAX_LIMIT) {
-            final List<Long> some = numbers.subList(first, Math.min(numbers.size(), first + StateQuery.MAX_LIMIT));
-            state().read(StateQuery.accounts(some))
-                    .accounts()
-                    .forEach(account -> statuses.put(account.account(), account.effectiveStatus()));
-        }
-        return statuses;
+        return label.isBlank()
+                ? DEFAULT_LABEL
+                : FieldText.utf8("a label", label.strip(), ReadableTexts.MAX_LABEL_LENGTH);
     }
 }

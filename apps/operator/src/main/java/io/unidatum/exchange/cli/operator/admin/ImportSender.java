@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.plan.ImportPlan;
-import io.unidatum.exchange.cli.bank.statement.Asset;
+import io.unidatum.exchange.cli.bank.ImportPlan;
+import io.unidatum.exchange.cli.bank.ImportPreview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -21,11 +21,10 @@ final class ImportSender {
     /** Sends the deposits, and returns the last sequence. A rejected row does not stop the others. */
     static long send(
             final OperatorClient client,
-            final List<ImportPlan.Credit> credits,
-            final Asset asset,
-            final String label,
+            final ImportPreview preview,
             final long checkedSequence,
             final Consumer<ImportProgress> progress) {
+        final List<ImportPlan.Credit> credits = preview.plan().credits();
         // Statements list the payments in the order of their deposits, which should be that of the file.
         client.requireProofs();
         final List<String> rejects = new ArrayList<>();
@@ -36,10 +35,10 @@ final class ImportSender {
             final List<CompletableFuture<CommandResult>> results = batch.stream()
                     .map(each -> client.send(FundRequests.deposit(
                             each.row().account(),
-                            asset.id(),
+                            preview.file().asset().id(),
                             each.row().amount(),
                             new FundRequests.Id(HexFormat.of().parseHex(each.id()), checkedSequence, each.reference()),
-                            label)))
+                            preview.origin().label())))
                     .toList();
             for (int i = 0; i < batch.size(); i++) {
                 final long line = batch.get(i).row().line();

@@ -4,9 +4,11 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.ledger.cluster.DepositLookup;
+import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
@@ -14,6 +16,17 @@ import java.util.function.LongConsumer;
  * accepts a command only from a sender that has searched the ledger for the id.
  */
 record OneTimeCommand(PostgresSettings postgres, DataSettings data) {
+    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(20);
+
+    /** Waits until the ledger has stored a sequence, so that it can be searched. Returns the sequence that it has. */
+    static long awaitLedger(final Connection connection, final long sequence) throws SQLException {
+        final long reached = LedgerProgress.await(connection, sequence, CATCH_UP_NS);
+        if (reached < sequence) {
+            throw Rejects.error(RejectReason.DEPOSIT_NOT_CHECKED);
+        }
+        return reached;
+    }
+
     /**
      * Sends the command, and searches the ledger only if the cluster demands it.
      *

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;

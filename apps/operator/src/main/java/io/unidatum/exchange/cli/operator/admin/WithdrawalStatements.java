@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -71,7 +71,7 @@ abstract class BankHarness {
     /** Returns the amount, reference and label of each deposit that has a reference. */
     static List<String> deposits(final long account) throws SQLException {
         try (Connection connection = DriverManager.getConnection(database.url(), TestPostgres.USER, "")) {
-            LedgerWait.await(connection, exchange.commit(TestCommands.recordStateHash()));
+            OneTimeCommand.awaitLedger(connection, exchange.commit(TestCommands.recordStateHash()));
             return Sql.list(
                     connection,
                     "SELECT concat_ws(' ', trim_scale(decimal8(amount)), reference, label) FROM deposits"

@@ -81,7 +81,7 @@ class BankMoneyTest extends BankHarness {
 
     @Test
     void shouldLeaveSimilarAndReusedReferencesToTheOperator() throws IOException {
-        importFile(HEADER + "2026-10-01,abc-1,RF76141003,5\n2026-11-01,Rent,RF76141003,9\n", "--credit");
+        importFile(HEADER + "2026-11-01,abc-1,RF76141003,5\n2026-11-01,Rent,RF76141003,9\n", "--credit");
 
         assertThat(importFile(HEADER + """
                         2026-11-02,ABC 1,RF76141003,5
@@ -156,7 +156,7 @@ class BankMoneyTest extends BankHarness {
         assertThat(admin("deposit", "1009", "USD", "4", "--id", hash)).contains("DUPLICATE_DEPOSIT");
         admin("deposit", "1009", "USD", "500", "--id", "wire-17");
         assertThat(importFile("date,account,amount\n" + LocalDate.now().minusDays(2) + ",1009,500"))
-                .contains("Not matched: line 2 (500 USD): it may repeat the payment of 500 USD that was booked");
+                .contains("Not matched: line 2 (500 USD): it may repeat the payment of 500 USD that was credited");
     }
 
     @Test
@@ -247,7 +247,7 @@ class BankMoneyTest extends BankHarness {
 
         assertThat(admin("deposit", "1009", "CHF", "10.125", "--id", "chf-1")).contains("CHF have at most 2");
         assertThat(admin("import", "CHF", folder.resolve("francs.csv").toString(), "--label", "Gift"))
-                .contains("0.125 has more decimals than the 2 of CHF");
+                .contains("0.125 is no amount of CHF, which has 2 decimals");
     }
 
     /** Requests a withdrawal, and returns its id. */
@@ -257,7 +257,7 @@ class BankMoneyTest extends BankHarness {
         try (TestSession gateway = cluster.connect(cluster.gatewayKey());
                 Connection connection = DriverManager.getConnection(database.url(), TestPostgres.USER, "")) {
             final TestCommands.Command request = TestCommands.requestWithdrawal(account, USD, 10_000_000_000L, "DE03");
-            LedgerWait.await(
+            OneTimeCommand.awaitLedger(
                     connection, ExchangeTestCluster.accept(gateway, request).lastSequence());
             return Sql.find(connection, "SELECT max(withdrawal_id) FROM withdrawals", row -> row.getString(1));
         }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;

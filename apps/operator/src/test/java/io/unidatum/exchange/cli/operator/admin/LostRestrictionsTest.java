@@ -256,7 +256,7 @@ class LostRestrictionsTest {
 
         private void awaitLedger() throws SQLException {
             try (Connection connection = postgres.connect(database.name())) {
-                LedgerWait.await(connection, exchange.commit(TestCommands.recordStateHash()));
+                OneTimeCommand.awaitLedger(connection, exchange.commit(TestCommands.recordStateHash()));
             }
         }
 

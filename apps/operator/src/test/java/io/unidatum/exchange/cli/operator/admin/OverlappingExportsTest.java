@@ -161,7 +161,8 @@ class OverlappingExportsTest extends BankHarness {
                         <Ntry><Amt Ccy="USD">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
                         <BookgDt><Dt>%s</Dt></BookgDt><AcctSvcrRef>%s</AcctSvcrRef><NtryDtls><TxDtls>
                         <Refs><AcctSvcrRef>%s</AcctSvcrRef></Refs><RmtInf><Ustrd>%s</Ustrd></RmtInf>
-                        </TxDtls></NtryDtls></Ntry>""".formatted(p.amount(), p.date(), entryId.apply(p), ownId.apply(p), p.reference()),
+                        </TxDtls></NtryDtls></Ntry>
+                        """.formatted(p.amount(), p.date(), entryId.apply(p), ownId.apply(p), p.reference()),
                 "</Stmt></BkToCstmrStmt></Document>",
                 "UTF-8");
     }

@@ -244,7 +244,7 @@ class PayingByHandTest {
         try (TestSession gateway = cluster.connect(cluster.gatewayKey());
                 Connection connection = ledger.getConnection()) {
             final TestCommands.Command request = TestCommands.requestWithdrawal(account, USD, 10_000_000_000L, "DE03");
-            LedgerWait.await(
+            OneTimeCommand.awaitLedger(
                     connection, ExchangeTestCluster.accept(gateway, request).lastSequence());
             final long id = Sql.number(connection, "SELECT max(withdrawal_id) FROM withdrawals");
             change(

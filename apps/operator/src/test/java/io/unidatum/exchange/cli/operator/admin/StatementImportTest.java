@@ -69,7 +69,7 @@ class StatementImportTest extends BankHarness {
         assertThat(importFile(file, "--column", "5=reference", "--credit"))
                 .startsWith("Nothing to credit; 1 credited before");
         assertThat(importFile(file, "--column", "4=fee", "--credit"))
-                .contains("Not matched: line 2 (98 USD): another reading has credited it as 100 USD");
+                .contains("Not matched: line 2 (98 USD): it may repeat the payment of 100 USD");
         assertThat(importFile(file + "2026-02-27,%s,50.00,2.00,A-2".formatted(reference(1002)), "--credit"))
                 .startsWith("Credited 1 payment, 48 USD")
                 .contains("Not matched: line 2 (98 USD): it may repeat the payment of 100 USD");
@@ -97,7 +97,7 @@ class StatementImportTest extends BankHarness {
         final String longer = file.replace("Incoming", "SEPA credit Ann Lee");
 
         final String output = importFile(longer, "--credit");
-        assertThat(output).contains("it may repeat", "book it: exchange admin deposit 1017 USD 33 --id 2026-11-02-");
+        assertThat(output).contains("it may repeat", "book it: exchange admin deposit 1017 USD 33 --id=2026-11-02-");
         assertThat(deposits(1017)).hasSize(1);
         assertThat(book(output)).contains("is credited");
         assertThat(book(output)).contains("DUPLICATE_DEPOSIT");
@@ -189,7 +189,7 @@ class StatementImportTest extends BankHarness {
 
         assertThat(importFile(HEADER + interest + "2026-04-03" + payment))
                 .startsWith("Nothing to credit; 0 credited before, 2 not matched")
-                .contains("line 3 (70 USD): it may repeat the payment of 70 USD that was imported");
+                .contains("line 3 (70 USD): it may repeat the payment of 70 USD that was credited");
         assertThat(importFile(HEADER + "2026-04-03" + payment)).contains("line 2 (70 USD): it may repeat");
         assertThat(importFile(HEADER + "2026-04-02" + payment + "2026-04-03" + payment))
                 .startsWith("Would credit 1 payment")
@@ -224,6 +224,17 @@ class StatementImportTest extends BankHarness {
                         + entry("2026-06-01", "44.00", "R2", reference(1008))
                         + reversal)))
                 .startsWith("Nothing to credit; 0 credited before, 2 not matched, 1 debit");
+    }
+
+    @Test
+    void shouldHoldBackThePaymentWhoseIdAReversalHas() throws IOException {
+        final String id = "<NtryDtls><TxDtls><Refs><EndToEndId>E7</EndToEndId></Refs></TxDtls></NtryDtls></Ntry>";
+        final String reversal = entry("2026-06-12", "43.00", "R5", "")
+                .replace("CRDT</CdtDbtInd>", "DBIT</CdtDbtInd><RvslInd>true</RvslInd>");
+
+        assertThat(importFile(
+                        camt((entry("2026-06-11", "45.00", "R4", reference(1007)) + reversal).replace("</Ntry>", id))))
+                .startsWith("Nothing to credit; 0 credited before, 1 not matched, 1 debit");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.bank.plan.PaymentId;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.sbe.common.BooleanType;

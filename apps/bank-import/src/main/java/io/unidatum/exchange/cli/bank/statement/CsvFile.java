@@ -1,0 +1,51 @@
+package io.unidatum.exchange.cli.bank.statement;
+
+import io.unidatum.exchange.cli.bank.statement.Corrections.Balances;
+import io.unidatum.exchange.runtime.postgres.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A CSV file of payments, read by the confirmed reading of its header or by a proposed one. */
+public record CsvFile(Asset asset, ReadingReport report, Statement statement) {
+    private static final String KEEP = """
+            INSERT INTO desk.column_meanings (layout, asset_id, meanings, decimal_mark, date_order, balances, author)
+            VALUES (?, ?, ?, upper(?), upper(?), upper(?), ?)""";
+
+    static CsvFile read(final Sheet sheet, final Asset asset, final KeptReading kept, final Corrections corrections) {
+        final List<String> stops = new ArrayList<>();
+        final Reading reading = new Proposal(sheet, asset, kept).reading(corrections, stops);
+        new CurrencyCheck(sheet, reading, asset).problem().ifPresent(stops::add);
+        final RowReader reader = new RowReader(sheet, reading, asset);
+        final List<PaymentRow> rows =
+                stops.isEmpty() ? sheet.lines().stream().map(reader::read).toList() : List.of();
+        final BalanceCheck.Result balances = new BalanceCheck(sheet, reading, reader).check(rows);
+        if (stops.isEmpty()
+                && reading.balances() == Balances.CHECK
+                && !balances.differences().isEmpty()) {
+            stops.add(balances.differences().get(0) + ". A fee, a mark or a status may be misread. If the export leaves"
+                    + " rows out, state --balances ignore");
+        }
+        // The lists decide only whether a row is credited, so a payment's id does not depend on them.
+        final String identity = reading.text(Column::identifies) + " " + reading.mark() + " " + reading.order();
+        return new CsvFile(
+                asset,
+                ReadingReport.of(sheet, reading, kept.isConfirmed() && reading.equals(kept.reading())),
+                new Statement(sheet.header().fingerprint(), identity, rows, balances.closing(), stops));
+    }
+
+    /** Keeps the reading for all files with this header and asset. */
+    public void confirm(final Connection connection, final String author) throws SQLException {
+        final Object[] values = {
+            statement.layout(),
+            asset.id(),
+            report.meanings(),
+            report.decimalMark(),
+            report.dateOrder(),
+            report.balances(),
+            author
+        };
+        Sql.change(connection, KEEP, values);
+    }
+}
