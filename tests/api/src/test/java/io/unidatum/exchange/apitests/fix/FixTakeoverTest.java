@@ -277,7 +277,9 @@ class FixTakeoverTest {
      * disconnected from the cluster.
      */
     private static void assertRightlyRefused(final Message refusal, final LocalDateTime sent) throws FieldNotFound {
-        assertThat(FixTrader.text(refusal, 58)).containsAnyOf("arrived too late", "was not sent");
+        assertThat(FixTrader.text(refusal, 58))
+                .as(() -> one.warnings() + other.warnings())
+                .containsAnyOf("arrived too late", "was not sent");
         if (FixTrader.text(refusal, 58).contains("arrived too late")) {
             final LocalDateTime refused = refusal.getHeader().getUtcTimeStamp(52);
             assertThat(Duration.between(sent, refused)).isGreaterThan(Duration.ofMillis(RequestTime.DEFAULT_WINDOW_MS));

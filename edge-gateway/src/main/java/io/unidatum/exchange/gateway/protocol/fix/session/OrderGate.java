@@ -3,7 +3,10 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import quickfix.field.MsgType;
 
 /**
@@ -12,6 +15,8 @@ import quickfix.field.MsgType;
  * Confined to the connection's event loop, except for {@link #isRefusing}.
  */
 final class OrderGate {
+    private static final Logger LOGGER = LoggerFactory.getLogger(OrderGate.class);
+
     /** After this time, orders are refused, so that they neither execute late nor hold up the cancels behind them. */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,15 +29,23 @@ final class OrderGate {
     private final SessionStore store;
     private final BooleanSupplier hasJustCommitted;
     private final NanoClock clock;
+    private final LongSupplier pausedNs;
     private SessionWrite probe;
     private long probedNs;
+    private long pausedBeforeProbeNs;
     private long maxWaitNs = MAX_WAIT_NS;
     private volatile boolean isRefusing;
 
-    OrderGate(final SessionStore store, final BooleanSupplier hasJustCommitted, final NanoClock clock) {
+    /** {@code pausedNs} sums the gateway's own pauses, which are no evidence against PostgreSQL. */
+    OrderGate(
+            final SessionStore store,
+            final BooleanSupplier hasJustCommitted,
+            final NanoClock clock,
+            final LongSupplier pausedNs) {
         this.store = store;
         this.hasJustCommitted = hasJustCommitted;
         this.clock = clock;
+        this.pausedNs = pausedNs;
     }
 
     /** Returns whether an inbound message of a type must wait until {@link #poll} returns true. */
@@ -40,6 +53,8 @@ final class OrderGate {
         if (isRefusing || hasJustCommitted.getAsBoolean() || !GATED.contains(type)) {
             return false;
         }
+        // A pause may begin between two readings, so the readings of the pauses enclose those of the clock.
+        pausedBeforeProbeNs = pausedNs.getAsLong();
         probedNs = clock.nanoTime();
         probe = store.probe();
         return true;
@@ -57,7 +72,16 @@ final class OrderGate {
             return wasHolding;
         }
         final long limitNs = hasCancelWaiting ? Math.min(maxWaitNs, MAX_CANCEL_DELAY_NS) : maxWaitNs;
-        isRefusing = isRefusing || probe.watch().isStoreLost() || clock.nanoTime() - probedNs >= limitNs;
+        final long elapsedNs = clock.nanoTime() - probedNs;
+        final long waitedNs = elapsedNs - (pausedNs.getAsLong() - pausedBeforeProbeNs);
+        isRefusing = isRefusing || probe.watch().isStoreLost() || waitedNs >= limitNs;
+        if (wasHolding && isRefusing) {
+            LOGGER.warn(
+                    "event=fix_orders_refused session={} waited_ms={} elapsed_ms={}",
+                    store.sessionId(),
+                    TimeUnit.NANOSECONDS.toMillis(waitedNs),
+                    TimeUnit.NANOSECONDS.toMillis(elapsedNs));
+        }
         return wasHolding && isRefusing;
     }
 

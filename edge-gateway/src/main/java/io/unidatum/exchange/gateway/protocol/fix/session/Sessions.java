@@ -107,9 +107,8 @@ public final class Sessions implements AutoCloseable {
         return clock;
     }
 
-    /** The gate's clock skips the gateway's own pauses, which are no evidence against PostgreSQL. */
     OrderGate gateFor(final SessionStore store, final LongSupplier pausedNs) {
-        return new OrderGate(store, writer::hasJustCommitted, () -> clock.nanoTime() - pausedNs.getAsLong());
+        return new OrderGate(store, writer::hasJustCommitted, clock, pausedNs);
     }
 
     void write(final SessionWrite write) {
