@@ -157,7 +157,11 @@ function payments(rows, { names = [], emails = [] }, asset) {
     text(row.text),
     figure(row.amount, asset),
     row.account && [row.account, owners.has(row.account) && hint(owners.get(row.account))],
-    [label(row.outcome, TONES[row.outcome]), row.remark && hint(sentence(row.remark)), row.command && hint(h('code', {}, row.command))],
+    [
+      label(row.outcome, TONES[row.outcome]),
+      row.remark && hint(sentence(row.remark)),
+      row.command && hint(h('code', {}, row.command)),
+    ],
   ];
   const heads = ['Line', 'Date', 'Payer', 'Text', '#Amount', 'Customer', 'Outcome'];
   const box = scrolling('Payments');
