@@ -111,6 +111,8 @@ final class Recalls {
                 .orElse(held);
         final String amount = debit.amount() == 0 ? "a payment" : asset.format(debit.amount());
         final String owner = debit.account() == 0 ? "" : " for account " + debit.account();
-        outcomes.warnings().add("line " + debit.line() + ": possible recall of " + amount + owner + "; " + outcome);
+        if (debit.isDebit() || !payments.isEmpty()) {
+            outcomes.warnings().add("line " + debit.line() + ": possible recall of " + amount + owner + "; " + outcome);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.bank;
 
 import io.unidatum.exchange.cli.bank.statement.Asset;
+import io.unidatum.exchange.cli.bank.statement.CamtFile;
 import io.unidatum.exchange.cli.bank.statement.PaymentRow;
 import io.unidatum.exchange.cli.bank.statement.Texts;
 import io.unidatum.exchange.runtime.Plural;
@@ -118,7 +119,9 @@ record Repeats(Asset asset, ImportOrigin origin, NavigableSet<LocalDate> period,
         if (row.date() == null || deposit.date() == null) {
             return mayShareLayout && mayRepeat(row, deposit);
         }
-        return isWithin(row, deposit, mayShareLayout && isInPeriod(deposit) ? FORMAT_DAYS : 0);
+        final int days = isInPeriod(deposit) ? FORMAT_DAYS : POSTING_DAYS;
+        return origin.fileHash().equals(deposit.origin().fileHash())
+                || isWithin(row, deposit, mayShareLayout ? days : 0);
     }
 
     private void reportMissing(final List<Deposit> ofPeriod) {
@@ -136,8 +139,9 @@ record Repeats(Asset asset, ImportOrigin origin, NavigableSet<LocalDate> period,
     }
 
     private boolean hasSameReading(final Deposit deposit) {
-        return origin.layout().equals(deposit.origin().layout())
-                && origin.reading().equals(deposit.origin().reading());
+        return origin.reading().equals(deposit.origin().reading())
+                && (origin.reading().equals(CamtFile.NAME)
+                        || origin.layout().equals(deposit.origin().layout()));
     }
 
     private static boolean hasSimilarReference(final PaymentRow row, final Deposit deposit) {

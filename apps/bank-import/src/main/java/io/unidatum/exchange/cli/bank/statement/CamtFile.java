@@ -123,7 +123,8 @@ public final class CamtFile {
                 && (original.equals(ids) || !statement.all("CpyDplctInd").isEmpty())) {
             return;
         }
-        own.forEach(row -> payments.add(checked(page, row)));
+        own.forEach(row ->
+                payments.add(checked(page, row, original != null && !page.id().isEmpty())));
         own.forEach(row -> firsts.putIfAbsent(essence(page, row), row));
         Statement.requireFewEnough(payments.size());
         if (currency.isEmpty() || Currencies.means(currency, asset.name())) {
@@ -137,12 +138,12 @@ public final class CamtFile {
     }
 
     /** Statements may overlap, or be reissued under another id. Only the bank's ids can tell their payments apart. */
-    private PaymentRow checked(final StatementPage page, final PaymentRow row) {
+    private PaymentRow checked(final StatementPage page, final PaymentRow row, final boolean hasSameId) {
         final PaymentRow first = firsts.get(essence(page, row));
+        final int ids = row.references().size();
         final boolean mayRepeat = first != null
                 && row.isCredit()
-                && (first.references().size() != row.references().size()
-                        || row.references().isEmpty());
+                && (hasSameId || ids == 0 || ids != first.references().size());
         return mayRepeat ? row.withProblem("it may repeat line " + first.line() + ", from another statement") : row;
     }
 

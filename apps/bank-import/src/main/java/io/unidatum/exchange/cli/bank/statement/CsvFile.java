@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.bank.statement;
 
 import io.unidatum.exchange.cli.bank.statement.Corrections.Balances;
+import io.unidatum.exchange.runtime.bank.CustomerReference;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +18,10 @@ public record CsvFile(Asset asset, ReadingReport report, Statement statement) {
         final List<String> stops = new ArrayList<>();
         final Reading reading = new Proposal(sheet, asset, kept).reading(corrections, stops);
         new CurrencyCheck(sheet, reading, asset).problem().ifPresent(stops::add);
+        sheet.title().stream()
+                .filter(line -> !CustomerReference.accountsIn(String.join("|", line.cells()))
+                        .isEmpty())
+                .forEach(line -> stops.add("line " + line.number() + " is a payment above the header: move it below"));
         final RowReader reader = new RowReader(sheet, reading, asset);
         final List<PaymentRow> rows =
                 stops.isEmpty() ? sheet.lines().stream().map(reader::read).toList() : List.of();

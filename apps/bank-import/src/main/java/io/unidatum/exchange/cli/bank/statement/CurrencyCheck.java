@@ -13,7 +13,7 @@ record CurrencyCheck(Sheet sheet, Reading reading, Asset asset) {
     /** A code counts unless it is an ordinary word. Any other name counts only beside a number or after a label. */
     private static final Pattern NAME = Pattern.compile("(?<!\\p{L})(?!(?i:all)\\b)(?:"
             + "(?!(?:BOB|CUP|GEL|MAD|PEN|RON|SOS|TOP|TRY) \\p{L})[A-Z]{3}(?!\\p{L})"
-            + "|(?<=[0-9] ?|(?iu:currency|währung|devise|divisa|moneda|waluta)\\W{1,3})[\\p{L}\\p{Sc}]+"
+            + "|(?<=[0-9] ?|\\(|(?iu:currency|währung|devise|divisa|moneda|waluta)\\W{1,3})[\\p{L}\\p{Sc}]+"
             + "|[\\p{L}\\p{Sc}]+(?= ?[-+]?[0-9]))");
 
     Optional<String> problem() {
@@ -23,7 +23,10 @@ record CurrencyCheck(Sheet sheet, Reading reading, Asset asset) {
     /** A statement of several currencies names them all, and each row has its own. */
     private Optional<String> foreignTitle() {
         final Map<String, Long> named = new LinkedHashMap<>();
-        for (final Line line : sheet.title()) {
+        // A statement that was appended to another has its title among the rows.
+        final Stream<Line> laterTitles = sheet.lines().stream().filter(line -> !line.hasData());
+        for (final Line line :
+                Stream.concat(sheet.title().stream(), laterTitles).toList()) {
             final String text = Texts.plain(String.join(" ", line.cells()));
             Stream.concat(NAME.matcher(text).results().map(MatchResult::group), Currencies.spelledOutIn(text))
                     .filter(Currencies::isKnown)

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.bank.statement;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -33,6 +34,12 @@ record Line(long number, List<String> cells) {
     /** Returns a cell, or an empty text if the line is shorter or the index is negative. */
     String cell(final int index) {
         return index >= 0 && index < cells.size() ? cells.get(index) : "";
+    }
+
+    /** Whether a cell has a customer's reference, or begins with a digit as numbers and dates do. */
+    boolean hasData() {
+        return cells.stream()
+                .anyMatch(cell -> cell.matches("[^\\p{L}0-9]*[0-9].*") || CustomerReference.isAttemptedIn(cell));
     }
 
     /** Returns the number of cells that are not empty. */

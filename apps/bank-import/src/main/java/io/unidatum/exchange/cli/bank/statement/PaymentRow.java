@@ -33,7 +33,7 @@ public record PaymentRow(
         DEBIT,
         /** A debit that the bank marks as taking a payment back. */
         REVERSAL,
-        /** A row whose mark is neither that of a credit nor that of a debit. */
+        /** A row that may be a debit, because its mark is unknown or it cannot be read. */
         UNMARKED,
         /** A row that is not booked, is in another currency, or cannot be read. */
         OTHER

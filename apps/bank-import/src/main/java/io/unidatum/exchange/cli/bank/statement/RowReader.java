@@ -22,6 +22,7 @@ final class RowReader {
 
     private final Reading reading;
     private final Asset asset;
+    private final Set<Long> repeats;
     private final Map<Column, List<Integer>> indexes = new EnumMap<>(Column.class);
 
     /** The cells that a line may have. Some banks end every line but the header with a delimiter. */
@@ -30,6 +31,7 @@ final class RowReader {
     RowReader(final Sheet sheet, final Reading reading, final Asset asset) {
         this.reading = reading;
         this.asset = asset;
+        repeats = sheet.repeats();
         Stream.of(Column.values()).forEach(column -> indexes.put(column, reading.indexes(column)));
         final int headings = sheet.header().width();
         final long longer = sheet.lines().stream()
@@ -44,16 +46,18 @@ final class RowReader {
             amount = signedAmount(line);
         } catch (final UnreadableRow ex) {
             // A debit may recall a payment even if its amount cannot be read.
-            return row(line, isMarkedAsDebit(line) ? Kind.DEBIT : Kind.OTHER, 0, ex.getMessage());
+            final boolean hasMinus = line.cells().stream().anyMatch(cell -> cell.matches("[-−(]\\D?[0-9].*"));
+            return row(line, hasMinus || isMarkedAsDebit(line) ? Kind.UNMARKED : Kind.OTHER, 0, ex.getMessage());
         }
         final long units = isInAsset(line) ? asset.units(amount) : 0;
         if (amount.signum() < 0) {
             return row(line, Kind.DEBIT, units, null);
         }
+        final String doubt = repeats.contains(line.number()) ? "it may repeat a row above the repeated header" : null;
         return unnamed(line, Column.DIRECTION, "mark")
                 .map(problem -> row(line, Kind.UNMARKED, units, problem))
                 .or(() -> obstacle(line, amount).map(problem -> row(line, Kind.OTHER, units, problem)))
-                .orElseGet(() -> row(line, Kind.CREDIT, units, null));
+                .orElseGet(() -> row(line, Kind.CREDIT, units, doubt));
     }
 
     boolean isInAsset(final Line line) {

@@ -1,12 +1,11 @@
 package io.unidatum.exchange.cli.bank.statement;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,14 +14,12 @@ import java.util.stream.Stream;
  *
  * @param title the lines above the header.
  * @param lines the lines below the header.
+ * @param repeats the numbers of the lines that equal a line above a repetition of the header.
  */
-record Sheet(List<Line> title, Header header, List<Line> lines) {
+record Sheet(List<Line> title, Header header, List<Line> lines, Set<Long> repeats) {
     private static final char[] DELIMITERS = {',', ';', '\t', '|'};
     private static final int MAX_TITLE_LINES = 50;
     private static final int MAX_COLUMNS = 200;
-
-    /** Numbers and dates begin with a digit, after any sign. */
-    private static final Pattern DATA = Pattern.compile("[^\\p{L}0-9]*[0-9]");
 
     /** A line that may be the header. The line with the highest score is taken, and the first among equals. */
     private record Candidate(char delimiter, Line line, int score) {}
@@ -38,12 +35,24 @@ record Sheet(List<Line> title, Header header, List<Line> lines) {
         final List<Line> all = new ArrayList<>();
         Line.split(text, best.delimiter(), limit, all);
         final int place = all.indexOf(best.line());
-        // Statements that were joined or printed repeat their header.
-        final List<Line> lines = all.subList(place + 1, all.size()).stream()
-                .filter(line -> !line.cells().equals(best.line().cells()))
-                .toList();
+        final List<Line> lines = new ArrayList<>();
+        final Set<List<String>> earlier = new HashSet<>();
+        final Set<Long> repeats = new HashSet<>();
+        int copied = 0;
+        for (final Line line : all.subList(place + 1, all.size())) {
+            // Statements that were joined or printed repeat their header.
+            if (line.cells().equals(best.line().cells())) {
+                lines.subList(copied, lines.size()).forEach(each -> earlier.add(each.cells()));
+                copied = lines.size();
+                continue;
+            }
+            lines.add(line);
+            if (earlier.contains(line.cells())) {
+                repeats.add(line.number());
+            }
+        }
         Statement.requireFewEnough(all.size() == limit ? limit : lines.size());
-        return new Sheet(all.subList(0, place), new Header(best.line()), lines);
+        return new Sheet(all.subList(0, place), new Header(best.line()), lines, repeats);
     }
 
     /** Returns the cells of a column that have a value. */
@@ -84,13 +93,12 @@ record Sheet(List<Line> title, Header header, List<Line> lines) {
                         .map(Header.Match::column)
                         .filter(column -> column != Column.PAYER)
                         .collect(Collectors.toSet());
-        final boolean hasData = line.cells().stream()
-                .anyMatch(cell -> DATA.matcher(cell).lookingAt() || CustomerReference.isAttemptedIn(cell));
         // A payment may contain a word such as "inflow", which is also a heading.
-        if ((known.contains(Column.AMOUNT) || known.contains(Column.CREDIT)) && known.size() > (hasData ? 1 : 0)) {
+        if ((known.contains(Column.AMOUNT) || known.contains(Column.CREDIT))
+                && known.size() > (line.hasData() ? 1 : 0)) {
             return MAX_COLUMNS + known.size();
         }
-        return hasData || line.filled() < 2 ? 0 : line.filled();
+        return line.hasData() || line.filled() < 2 ? 0 : line.filled();
     }
 
     private static List<Line> firstLines(final String text, final char delimiter) {

@@ -74,6 +74,9 @@ class CamtFileTest {
 
         assertThat(outcomes(document("<Stmt>%s</Stmt><Stmt>%s</Stmt>".formatted(PAYMENT, PAYMENT.replace("A1", "A2")))))
                 .containsExactly("10", "10");
+        assertThat(outcomes(document("<Stmt><Id>1</Id>%s</Stmt><Stmt><Id>1</Id>%s</Stmt>"
+                        .formatted(PAYMENT, PAYMENT.replace("A1", "T1")))))
+                .containsExactly("10", "it may repeat line 1, from another statement");
         assertThat(outcomes(document(original + copy + original))).containsExactly("10", "10");
         assertThat(outcomes(document(original + original.replace("<Id>1", "<Id>2"))))
                 .endsWith("it may repeat line 1, from another statement")

@@ -166,6 +166,21 @@ class CsvFileTest {
     }
 
     @Test
+    void shouldDoubtWhatJoinedFilesRepeatAndLoseNoRow() {
+        final String header = "Date,Text,Amount\n";
+        final String row = "2027-01-02,RF33141001,5\n";
+
+        assertThat(outcomes(header + row + row + header + row + row.replace("5", "6")))
+                .containsExactly("5", "5", "it may repeat a row above the repeated header", "6");
+        assertThat(Statements.stops(header + row + "Statement in HUF\n" + header))
+                .singleElement()
+                .asString()
+                .startsWith("line 3 names the currency HUF");
+        assertThat(Statements.stops(row + header + row))
+                .containsExactly("line 1 is a payment above the header: move it below");
+    }
+
+    @Test
     void shouldNotTakeTheBanksOwnAccountNumberForACustomers() {
         assertThat(rows("Account Number,Reference,Amount\n1003,RF33141001,5\n1003,Rent,5"))
                 .extracting(PaymentRow::account)

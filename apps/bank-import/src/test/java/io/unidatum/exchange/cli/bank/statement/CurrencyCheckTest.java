@@ -16,6 +16,7 @@ class CurrencyCheckTest {
                 "Statement of account 4711, currency: HUF",
                 "Account 4711 (HUF)",
                 "Currency,huf",
+                "Account 4711 (huf)",
                 "Balance,1200HUF",
                 "Balance: 1 200 Ft",
                 "Swiss franc account",

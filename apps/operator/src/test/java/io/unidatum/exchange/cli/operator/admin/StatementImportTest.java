@@ -238,6 +238,31 @@ class StatementImportTest extends BankHarness {
     }
 
     @Test
+    void shouldNotCreditAgainIfBothTheAmountAndTheDateAreReadDifferently() throws IOException {
+        final String file =
+                "Booked,Value date,Text,Amount,Kulu\n2025-12-20,2025-12-19,%s,100.00,1.50\n".formatted(reference(1020));
+        importFile(file, "--credit");
+
+        assertThat(importFile(file + "\n", "--column", "Kulu=fee;Value date=date", "--credit"))
+                .startsWith("Nothing to credit; 0 credited before, 1 not matched");
+    }
+
+    @Test
+    void shouldCreditAPaymentToAnotherBankAccountOnTheSameDay() throws IOException {
+        final String account = "<Acct><Id><IBAN>%s</IBAN></Id></Acct>";
+        importAsIs(camt(account.formatted("AT61") + entry("2025-03-20", "5.00", "AT-1", reference(1020))), "--credit");
+
+        assertThat(importAsIs(camt(account.formatted("FR14") + entry("2025-03-20", "9.00", "FR-1", reference(1020)))))
+                .startsWith("Would credit 1 payment");
+    }
+
+    @Test
+    void shouldHoldBackThePaymentThatAnUnreadableDebitMayRecall() throws IOException {
+        assertThat(importFile(HEADER + "2025-06-20,%s,10.00\n2025-06-20,Recall, %<s,-10.00".formatted(reference(1020))))
+                .startsWith("Nothing to credit; 0 credited before, 2 not matched");
+    }
+
+    @Test
     void shouldCompareTheClosingBalanceWithTheBooks() throws IOException, SQLException {
         deposits(1009);
         final BigDecimal owed = new BigDecimal(text("SELECT sum(decimal8(available + held)) + 5 FROM balances"
