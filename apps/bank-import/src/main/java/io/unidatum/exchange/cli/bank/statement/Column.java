@@ -17,7 +17,7 @@ enum Column {
 
     DEBIT("debit, debits, debit amount, amount debited, paid out, money out, withdrawal, withdrawals,"
             + " withdrawal amount, outflow, soll, belastung, lastschrift, ausgang, cargo, debito, addebiti, dare,"
-            + " uscite, borc"),
+            + " uscite, borc, debet"),
 
     /** The running balance, with which the amounts are compared. */
     BALANCE("balance, running balance, saldo, solde, kontostand"),
