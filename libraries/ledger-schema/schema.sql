@@ -1195,7 +1195,6 @@ CREATE TABLE desk.imported_payments (
   PRIMARY KEY (deposit_id)
 );
 CREATE INDEX imported_payments_account ON desk.imported_payments USING btree (account_id, amount, paid_on);
-CREATE INDEX imported_payments_file ON desk.imported_payments USING btree (file_hash);
 CREATE INDEX imported_payments_period ON desk.imported_payments USING btree (layout, paid_on) WHERE layout IS NOT NULL;
 COMMENT ON TABLE desk.imported_payments IS 'The row that each imported deposit comes from. It is written first: only deposits says whether it was credited';
 COMMENT ON COLUMN desk.imported_payments.amount IS 'Asset units, 10^-8';
