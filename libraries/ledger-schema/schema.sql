@@ -1205,6 +1205,7 @@ COMMENT ON COLUMN desk.imported_payments.layout IS 'As in column_meanings; null 
 COMMENT ON COLUMN desk.imported_payments.reading IS 'The parts of the reading on which ids depend, or camt.053; null if imported before version 0.6.0';
 
 CREATE TABLE desk.imported_statements (
+  page_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   asset_id integer NOT NULL,
   bank_account text NOT NULL,
   statement_id text NOT NULL,
@@ -1214,7 +1215,8 @@ CREATE TABLE desk.imported_statements (
   closed_on date,
   opening numeric,
   closing numeric,
-  imported_at timestamp with time zone NOT NULL DEFAULT now()
+  imported_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (page_id)
 );
 CREATE UNIQUE INDEX imported_statements_page ON desk.imported_statements USING btree (asset_id, bank_account, statement_id, page, COALESCE(closed_on, '1970-01-01'::date));
 COMMENT ON TABLE desk.imported_statements IS 'The pages of the camt.053 statements that have been credited';

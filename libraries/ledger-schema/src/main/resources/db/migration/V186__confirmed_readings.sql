@@ -14,6 +14,7 @@ COMMENT ON COLUMN desk.imported_payments.reading IS
   'The parts of the reading on which ids depend, or camt.053; null if imported before version 0.6.0';
 
 CREATE TABLE desk.imported_statements (
+  page_id         bigint      GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   asset_id        integer     NOT NULL,
   bank_account    text        NOT NULL,
   statement_id    text        NOT NULL,

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.network;
 
-import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.settings.PathText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,13 +26,15 @@ final class NodeCredentials {
     /** Throws {@link IllegalArgumentException} if the URL has a fragment that would be ignored or misread. */
     static void check(final String network, final URI url) {
         final String fragment = url.getFragment();
-        if (fragment != null) {
-            Checks.check(
-                    fragment.startsWith(COOKIE),
+        if (fragment == null) {
+            return;
+        }
+        if (!fragment.startsWith(COOKIE)) {
+            throw new IllegalArgumentException(
                     network + ": a # in nodes must begin #cookie=PATH; in a password, write it as %23");
-            Checks.check(
-                    !PathText.isMisread(fragment.substring(COOKIE.length())),
-                    network + ": a cookie file in nodes must be " + PathText.ALLOWED);
+        }
+        if (PathText.isMisread(fragment.substring(COOKIE.length()))) {
+            throw new IllegalArgumentException(network + ": a cookie file in nodes must be " + PathText.ALLOWED);
         }
     }
 

@@ -15,6 +15,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.settings.PathText;
 import java.util.stream.Stream;
 
 /** Dependencies run one way: schemas, then client and cluster service, then gateway and adapters, then the launcher. */
@@ -153,7 +154,7 @@ class DependencyDirectionTest {
             .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
                     .and(resideOutsideOfPackage(ROOT + "network.."))
                     .and(resideOutsideOfPackage(ROOT + "runtime.http"))
-                    .and(not(belongToAnyOf(DurableFiles.class))));
+                    .and(not(belongToAnyOf(DurableFiles.class, PathText.class))));
 
     @ArchTest
     static final ArchRule DECOIN_IS_THE_DEPENDENCY_OF_AUDIT_AND_LAUNCHER_ALONE =

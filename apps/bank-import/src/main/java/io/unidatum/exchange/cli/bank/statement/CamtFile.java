@@ -45,8 +45,10 @@ public final class CamtFile {
     /** The bank's ids in each statement, by what the statement has in common with its copies. */
     private final Map<List<Object>, List<String>> originals = new HashMap<>();
 
-    /** The first payment with each bank account, page number, customer, amount and date. */
-    private final Map<List<Object>, PaymentRow> firsts = new HashMap<>();
+    /** The payments of the earlier statements, and those of the current one, by their {@link #essence}. */
+    private final Map<List<Object>, PaymentRow> earlier = new HashMap<>();
+
+    private final Map<List<Object>, PaymentRow> current = new HashMap<>();
 
     /**
      * Reads a file.
@@ -118,14 +120,19 @@ public final class CamtFile {
         final Map<List<Object>, Long> content =
                 own.stream().collect(Collectors.groupingBy(each -> essence(page, each), Collectors.counting()));
         final List<String> ids = own.stream().map(PaymentRow::reference).toList();
-        final List<String> original = own.isEmpty() ? null : originals.putIfAbsent(List.of(page.id(), content), ids);
+        final List<String> original =
+                own.isEmpty() ? null : originals.putIfAbsent(List.of(page.id(), page.page(), content), ids);
         if (original != null
                 && (original.equals(ids) || !statement.all("CpyDplctInd").isEmpty())) {
             return;
         }
+        if (page.page() == 1) {
+            current.forEach(earlier::putIfAbsent);
+            current.clear();
+        }
         own.forEach(row ->
                 payments.add(checked(page, row, original != null && !page.id().isEmpty())));
-        own.forEach(row -> firsts.putIfAbsent(essence(page, row), row));
+        own.forEach(row -> current.putIfAbsent(essence(page, row), row));
         Statement.requireFewEnough(payments.size());
         if (currency.isEmpty() || Currencies.means(currency, asset.name())) {
             pages.add(page);
@@ -139,7 +146,7 @@ public final class CamtFile {
 
     /** Statements may overlap, or be reissued under another id. Only the bank's ids can tell their payments apart. */
     private PaymentRow checked(final StatementPage page, final PaymentRow row, final boolean hasSameId) {
-        final PaymentRow first = firsts.get(essence(page, row));
+        final PaymentRow first = earlier.get(essence(page, row));
         final int ids = row.references().size();
         final boolean mayRepeat = first != null
                 && row.isCredit()
@@ -148,6 +155,6 @@ public final class CamtFile {
     }
 
     private static List<Object> essence(final StatementPage page, final PaymentRow row) {
-        return Arrays.asList(page.account(), page.page(), row.kind(), row.account(), row.amount(), row.date());
+        return Arrays.asList(page.account(), row.kind(), row.account(), row.amount(), row.date());
     }
 }

@@ -4,6 +4,7 @@ import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Guesses the meanings of a sheet's columns from their headings and values. {@code columns} starts empty. */
 record ColumnGuess(Sheet sheet, Asset asset, Map<Integer, Column> columns) {
@@ -13,7 +14,9 @@ record ColumnGuess(Sheet sheet, Asset asset, Map<Integer, Column> columns) {
     SortedMap<Integer, Meaning> meanings() {
         for (final Header.Match match : sheet.header().matches(asset)) {
             // "Valuta" is the value date in German, but the currency in Dutch, Italian and Swedish.
-            if (!sheet.isMostly(match.index(), Currencies::isKnown)) {
+            final Predicate<String> overrules =
+                    match.column() == Column.TYPE ? Vocabulary::isMark : Currencies::isKnown;
+            if (!sheet.isMostly(match.index(), overrules)) {
                 add(match.index(), match.column());
             }
         }

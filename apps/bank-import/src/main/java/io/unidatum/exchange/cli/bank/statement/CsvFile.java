@@ -22,6 +22,12 @@ public record CsvFile(Asset asset, ReadingReport report, Statement statement) {
                 .filter(line -> !CustomerReference.accountsIn(String.join("|", line.cells()))
                         .isEmpty())
                 .forEach(line -> stops.add("line " + line.number() + " is a payment above the header: move it below"));
+        final String amounts =
+                sheet.header().line().cell(Math.max(reading.index(Column.AMOUNT), reading.index(Column.CREDIT)));
+        sheet.lines().stream()
+                .filter(line ->
+                        !amounts.isEmpty() && !line.hasData() && line.cells().contains(amounts))
+                .forEach(line -> stops.add("line " + line.number() + " is another header: split the file there"));
         final RowReader reader = new RowReader(sheet, reading, asset);
         final List<PaymentRow> rows =
                 stops.isEmpty() ? sheet.lines().stream().map(reader::read).toList() : List.of();

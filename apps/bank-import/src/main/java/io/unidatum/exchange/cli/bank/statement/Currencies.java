@@ -43,14 +43,15 @@ final class Currencies {
         return CURRENT.containsKey(upper) || SIGNS.containsKey(upper);
     }
 
-    /** Returns the codes of the currencies whose English names, such as "Swiss Franc", occur in a text. */
+    /** Returns the codes of the currencies whose names, such as "Swiss Franc", occur in a text. */
     static Stream<String> spelledOutIn(final String text) {
         final String lower = text.toLowerCase(Locale.ROOT);
         // "Euro" alone occurs in the names of banks and companies.
         return CURRENT.values().stream()
                 .filter(currency -> !currency.getCurrencyCode().equals("EUR"))
-                .filter(currency ->
-                        lower.contains(currency.getDisplayName(Locale.ENGLISH).toLowerCase(Locale.ROOT)))
+                .filter(currency -> Stream.of(Locale.ENGLISH, Locale.GERMAN)
+                        .anyMatch(each ->
+                                lower.contains(currency.getDisplayName(each).toLowerCase(each))))
                 .map(Currency::getCurrencyCode)
                 .sorted();
     }

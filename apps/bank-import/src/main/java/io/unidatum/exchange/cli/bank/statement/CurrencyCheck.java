@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 
 /** Finds a file that is a statement in another currency, by its title, its headings and its balances. */
 record CurrencyCheck(Sheet sheet, Reading reading, Asset asset) {
-    /** A code counts unless it is an ordinary word. Any other name counts only beside a number or after a label. */
+    /** A code or a sign counts unless it is an ordinary word. Other names count beside a number or label. */
     private static final Pattern NAME = Pattern.compile("(?<!\\p{L})(?!(?i:all)\\b)(?:"
-            + "(?!(?:BOB|CUP|GEL|MAD|PEN|RON|SOS|TOP|TRY) \\p{L})[A-Z]{3}(?!\\p{L})"
+            + "(?!(?:BOB|CUP|GEL|MAD|PEN|RON|SOS|TOP|TRY) \\p{L})(?:[A-Z]{3}|Ft|Kč|zł|\\p{Sc})(?!\\p{L})"
             + "|(?<=[0-9] ?|\\(|(?iu:currency|währung|devise|divisa|moneda|waluta)\\W{1,3})[\\p{L}\\p{Sc}]+"
             + "|[\\p{L}\\p{Sc}]+(?= ?[-+]?[0-9]))");
 

@@ -24,6 +24,12 @@ record Proposal(Sheet sheet, Asset asset, KeptReading kept) {
             questions.add("line " + sheet.header().line().number() + " names no column of amounts: state it with"
                     + " --column HEADING=amount, or with HEADING=credit and HEADING=debit");
         }
+        for (final int index : columns.indexes(Column.DIRECTION)) {
+            if (columns.columns().get(index).words().isEmpty()) {
+                questions.add("column " + (index + 1) + " may mark debits: list its marks, or ignore it, with --column "
+                        + (index + 1) + "=direction:CREDITS:DEBITS or =ignore");
+            }
+        }
         final List<Integer> money =
                 columns.indexes(Column.AMOUNT, Column.CREDIT, Column.DEBIT, Column.FEE, Column.BALANCE);
         final Notation<DecimalMark> marks = new Notation<>(

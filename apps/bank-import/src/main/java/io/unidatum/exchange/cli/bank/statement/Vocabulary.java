@@ -27,7 +27,9 @@ final class Vocabulary {
     }
 
     static boolean isStatus(final String cell) {
-        return BOOKED.contains(Texts.key(cell)) || isPending(cell);
+        return BOOKED.contains(Texts.key(cell))
+                || isPending(cell)
+                || cell.matches("(?i)failed|re(jected|turned|verted)");
     }
 
     static boolean isPending(final String cell) {

@@ -91,6 +91,12 @@ class CamtFileTest {
         final String file = document(page.formatted(1, false) + page.formatted(2, true));
 
         assertThat(outcomes(file)).containsExactly("10", "10");
+        final String whole = "<Stmt><Id>1</Id>" + PAYMENT.replace("A1", "").repeat(2) + "</Stmt>";
+        for (final String statements : List.of(
+                whole + page.formatted(1, false) + page.formatted(2, true),
+                page.formatted(1, false) + page.formatted(2, true) + whole)) {
+            assertThat(outcomes(document(statements))).filteredOn("10"::equals).hasSize(2);
+        }
         assertThat(open(file).warnings(List.of())).isEmpty();
         assertThat(open(document(page.formatted(1, false))).warnings(List.of()))
                 .containsExactly("page 2 of the statement \"1\" is missing");

@@ -176,6 +176,8 @@ class CsvFileTest {
                 .singleElement()
                 .asString()
                 .startsWith("line 3 names the currency HUF");
+        assertThat(Statements.stops(header + row + "Date,Amount,Text\n"))
+                .containsExactly("line 3 is another header: split the file there");
         assertThat(Statements.stops(row + header + row))
                 .containsExactly("line 1 is a payment above the header: move it below");
     }

@@ -128,17 +128,27 @@ class ProposalTest {
     }
 
     @Test
+    void shouldProposeMarksAndStatusesUnderOtherHeadings() {
+        assertThat(read("Text,Amount,Type,Result\na,41,Debit,Rejected\nb,-1,Debit,Failed\nc,2,Credit,Completed")
+                        .report()
+                        .summary())
+                .startsWith("1=text;2=amount;3=direction:credit:debit;4=status:completed;");
+    }
+
+    @Test
     void shouldHoldAKindOfTransactionThatAnUnsignedFileDidNotHave() {
         final String header = "Text,Amount,Type\n";
-        final CsvFile later =
-                read(header + "RF33141001,5,Chargeback", confirm(header + "RF33141001,5,Wire"), columns());
+        final CsvFile later = read(
+                header + "RF33141001,5,Chargeback",
+                confirm(header + "RF33141001,5,Wire", "Type=direction:Wire"),
+                columns());
 
         assertThat(later.statement().rows()).extracting(PaymentRow::kind).containsExactly(PaymentRow.Kind.UNMARKED);
     }
 
     @ParameterizedTest
     @CsvSource({"K,T", "Jóváírás,Terhelés", "1,2", "Pengar in,Pengar ut"})
-    void shouldProposeNoCreditForUnknownMarksBesideUnsignedAmounts(final String credit, final String debit) {
+    void shouldAskForUnknownMarksBesideUnsignedAmounts(final String credit, final String debit) {
         final String file = """
                 Date,Text,Amount,Mark
                 2027-01-02,RF33141001,10.00,%s
@@ -146,7 +156,7 @@ class ProposalTest {
                 2027-01-03,Refund RF76141003,30.00,%s
                 """.formatted(credit, debit);
 
-        assertThat(rows(file)).extracting(PaymentRow::kind).containsOnly(PaymentRow.Kind.UNMARKED);
+        assertThat(stops(file)).singleElement().asString().startsWith("column 4 may mark debits");
         assertThat(outcomes(file, "Mark=direction:" + credit)).containsExactly("10", "20", "debit");
     }
 
