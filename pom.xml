@@ -259,7 +259,7 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <!-- It tells Unicode from one legacy encoding by rule. Statistical detectors misread short bank statements. -->
+    <!-- It tells Unicode from Windows-1252 by rule. Statistical detectors misread short bank statements. -->
     <guessencoding.version>1.4</guessencoding.version>
     <!-- QuickFIX/J 2.3.2 needs MINA 2.2, and for TLS a class that MINA 2.2.10 has removed. The tests do not notice that. -->
     <quickfixj.version>2.3.1</quickfixj.version>

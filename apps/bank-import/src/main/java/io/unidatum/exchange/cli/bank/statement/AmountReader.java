@@ -59,6 +59,11 @@ final class AmountReader {
         }
     }
 
+    /** Whether a cell looks like a negative amount, in any currency and notation. */
+    static boolean looksNegative(final String cell) {
+        return cell.matches("\\D{0,4}[-−(]\\D{0,4}[0-9].*|[0-9][0-9.,' ]*(?:-|DR)");
+    }
+
     private static boolean isDebit(final String cell, final String affixes, final String asset) throws UnreadableRow {
         boolean isDebit = false;
         for (final Matcher affix = AFFIX.matcher(affixes); affix.find(); ) {

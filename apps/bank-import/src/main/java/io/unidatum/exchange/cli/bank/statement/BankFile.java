@@ -27,7 +27,7 @@ public record BankFile(String hash, Asset asset, Statement statement, CsvFile cs
 
     private static final int MAX_CSV_LENGTH = 2 << 20;
     private static final int PEEKED_LENGTH = 4096;
-    private static final Charset LEGACY = Charset.forName("windows-1252");
+    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
     /** The decoder does not examine the last bytes of its buffer. */
     private static final int MARGIN = 8;
@@ -72,7 +72,7 @@ public record BankFile(String hash, Asset asset, Statement statement, CsvFile cs
     /** Byte order marks, which joined files also have inside, and null characters are no part of the text. */
     static Reader open(final byte[] content) throws IOException {
         final Reader decoded = new SmartEncodingInputStream(
-                        new ByteArrayInputStream(content), content.length + MARGIN, LEGACY, true)
+                        new ByteArrayInputStream(content), content.length + MARGIN, WINDOWS_1252, true)
                 .getReader();
         return new BufferedReader(new CharacterSetFilterReader(decoded, 0xFEFF, 0));
     }

@@ -4,6 +4,8 @@ import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +19,12 @@ final class Currencies {
             .filter(Objects::nonNull)
             .distinct()
             .collect(Collectors.toMap(Currency::getCurrencyCode, Function.identity()));
+
+    /** Shorter names, such as "Euro" and "Real", also occur in the names of banks and companies. */
+    private static final int MIN_NAME_LENGTH = 5;
+
+    /** The codes for each English and German name, and for its last word. */
+    private static final Map<String, TreeSet<String>> NAMES = names();
 
     /** The assets that each sign can stand for, as a regular expression. */
     private static final Map<String, String> SIGNS = Map.ofEntries(
@@ -43,21 +51,33 @@ final class Currencies {
         return CURRENT.containsKey(upper) || SIGNS.containsKey(upper);
     }
 
-    /** Returns the codes of the currencies whose names, such as "Swiss Franc", occur in a text. */
-    static Stream<String> spelledOutIn(final String text) {
-        final String lower = text.toLowerCase(Locale.ROOT);
-        // "Euro" alone occurs in the names of banks and companies.
-        return CURRENT.values().stream()
-                .filter(currency -> !currency.getCurrencyCode().equals("EUR"))
-                .filter(currency -> Stream.of(Locale.ENGLISH, Locale.GERMAN)
-                        .anyMatch(each ->
-                                lower.contains(currency.getDisplayName(each).toLowerCase(each))))
-                .map(Currency::getCurrencyCode)
-                .sorted();
+    /** Returns the currencies that a text names in words. A word such as "dollars" means the asset if it can. */
+    static Stream<String> spelledOutIn(final String text, final String asset) {
+        final String words = " " + words(text) + " ";
+        return NAMES.entrySet().stream()
+                .filter(name -> words.contains(" " + name.getKey() + " ") || words.contains(" " + name.getKey() + "s "))
+                .map(name -> name.getValue().contains(asset)
+                        ? asset
+                        : name.getValue().first());
     }
 
     static boolean means(final String text, final String asset) {
         final String assets = SIGNS.get(text.toUpperCase(Locale.ROOT));
         return text.equalsIgnoreCase(asset) || assets != null && asset.matches(assets);
+    }
+
+    private static Map<String, TreeSet<String>> names() {
+        final Map<String, TreeSet<String>> names = new TreeMap<>();
+        CURRENT.forEach((code, currency) -> Stream.of(Locale.ENGLISH, Locale.GERMAN)
+                .map(locale -> words(currency.getDisplayName(locale)))
+                .flatMap(name -> Stream.of(name, name.substring(name.lastIndexOf(' ') + 1)))
+                .filter(name -> name.length() >= MIN_NAME_LENGTH)
+                .forEach(name ->
+                        names.computeIfAbsent(name, absent -> new TreeSet<>()).add(code)));
+        return names;
+    }
+
+    private static String words(final String text) {
+        return text.toLowerCase(Locale.ROOT).replaceAll("\\P{L}+", " ").strip();
     }
 }

@@ -28,7 +28,9 @@ record CurrencyCheck(Sheet sheet, Reading reading, Asset asset) {
         for (final Line line :
                 Stream.concat(sheet.title().stream(), laterTitles).toList()) {
             final String text = Texts.plain(String.join(" ", line.cells()));
-            Stream.concat(NAME.matcher(text).results().map(MatchResult::group), Currencies.spelledOutIn(text))
+            Stream.concat(
+                            NAME.matcher(text).results().map(MatchResult::group),
+                            Currencies.spelledOutIn(text, asset.name()))
                     .filter(Currencies::isKnown)
                     .forEach(name -> named.putIfAbsent(name, line.number()));
         }

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 record Header(Line line) {
     private static final int MAX_HEADING_LENGTH = 80;
 
-    /** A heading with a unit, such as {@code Amount (EUR)}, {@code Betrag in €} or {@code amount_usd}. */
+    /** A heading with a unit, such as {@code Amount (EUR)}, {@code Betrag in €} or {@code AmountUSD}. */
     private static final Pattern WITH_UNIT =
-            Pattern.compile("(?i)(.+?)[ _(\\[]+(?:(?:in|en) )?([\\p{L}\\p{N}\\p{Sc}]+)[)\\]]?");
+            Pattern.compile("(.+?)(?:[ _(\\[]+(?i:in |en )?|(?<=[a-z])(?=[A-Z]{3}))([\\p{L}\\p{N}\\p{Sc}]+)[)\\]]?");
 
     /** A column whose heading suggests a meaning. The lowest rank fits best. */
     record Match(int index, Column column, int rank) {}

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +18,9 @@ import org.apache.commons.csv.CSVRecord;
  * A record of a CSV file that is not blank.
  *
  * @param number the line on which it begins, from 1.
+ * @param mayHideRows whether a cell of several lines has a whole row's delimiters, as after a stray quotation mark.
  */
-record Line(long number, List<String> cells) {
+record Line(long number, List<String> cells, boolean mayHideRows) {
     /** Exports write {@code ="00123"} to keep a spreadsheet from taking text for a number. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("=\"([^\"]*)\"");
 
@@ -63,10 +63,14 @@ record Line(long number, List<String> cells) {
         try (CSVParser parser = CSVParser.parse(text, format)) {
             final Iterator<CSVRecord> records = parser.iterator();
             while (lines.size() < limit && records.hasNext()) {
-                final List<String> cells = new ArrayList<>();
-                records.next().forEach(cell -> cells.add(clean(cell)));
+                final CSVRecord record = records.next();
+                final List<String> cells = record.stream().map(Line::clean).toList();
+                final boolean mayHideRows = record.stream()
+                        .filter(cell -> cell.lines().count() > 1)
+                        .anyMatch(cell ->
+                                cell.chars().filter(each -> each == delimiter).count() >= cells.size() - 1);
                 if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
-                    lines.add(new Line(number, cells));
+                    lines.add(new Line(number, cells, mayHideRows));
                 }
                 number = parser.getCurrentLineNumber() + 1;
             }

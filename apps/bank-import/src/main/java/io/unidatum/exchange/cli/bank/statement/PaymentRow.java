@@ -26,14 +26,14 @@ public record PaymentRow(
         Set<String> links,
         Remittance remittance,
         String problem) {
-    /** What a row does to the bank account. */
+    /** The effect of a row on the bank account. */
     public enum Kind {
         /** A booked payment in the asset. */
         CREDIT,
         DEBIT,
         /** A debit that the bank marks as taking a payment back. */
         REVERSAL,
-        /** A row that may be a debit, because its mark is unknown or it cannot be read. */
+        /** A row that may be a debit, because its mark is unknown, it was returned, or it cannot be read. */
         UNMARKED,
         /** A row that is not booked, is in another currency, or cannot be read. */
         OTHER

@@ -52,7 +52,7 @@ record Proposal(Sheet sheet, Asset asset, KeptReading kept) {
         // The kinds of transaction matter only if nothing else gives a row's direction.
         final boolean isUnsigned =
                 reading.indexes(Column.CREDIT, Column.DEBIT, Column.DIRECTION).isEmpty()
-                        && sheet.values(reading.index(Column.AMOUNT)).noneMatch(cell -> cell.matches(".*[-−(].*|.*DR"));
+                        && sheet.values(reading.index(Column.AMOUNT)).noneMatch(AmountReader::looksNegative);
         final Meaning kinds = isUnsigned ? new Meaning(Column.DIRECTION) : Meaning.IGNORED;
         meanings.replaceAll((index, meaning) -> withLists(index, meaning.column() == Column.TYPE ? kinds : meaning));
         return meanings;

@@ -46,7 +46,7 @@ final class RowReader {
             amount = signedAmount(line);
         } catch (final UnreadableRow ex) {
             // A debit may recall a payment even if its amount cannot be read.
-            final boolean hasMinus = line.cells().stream().anyMatch(cell -> cell.matches("[-−(]\\D?[0-9].*"));
+            final boolean hasMinus = line.cells().stream().anyMatch(AmountReader::looksNegative);
             return row(line, hasMinus || isMarkedAsDebit(line) ? Kind.UNMARKED : Kind.OTHER, 0, ex.getMessage());
         }
         final long units = isInAsset(line) ? asset.units(amount) : 0;
@@ -54,9 +54,11 @@ final class RowReader {
             return row(line, Kind.DEBIT, units, null);
         }
         final String doubt = repeats.contains(line.number()) ? "it may repeat a row above the repeated header" : null;
+        final Kind refused =
+                cells(Column.STATUS, line).stream().anyMatch(Vocabulary::isReturned) ? Kind.UNMARKED : Kind.OTHER;
         return unnamed(line, Column.DIRECTION, "mark")
                 .map(problem -> row(line, Kind.UNMARKED, units, problem))
-                .or(() -> obstacle(line, amount).map(problem -> row(line, Kind.OTHER, units, problem)))
+                .or(() -> obstacle(line, amount).map(problem -> row(line, refused, units, problem)))
                 .orElseGet(() -> row(line, Kind.CREDIT, units, doubt));
     }
 
@@ -157,6 +159,8 @@ final class RowReader {
         if (overflows || line.cells().size() > width) {
             throw new UnreadableRow("it has more cells than the header: name every column, and "
                     + "put cells with the delimiter in quotation marks");
+        } else if (line.mayHideRows()) {
+            throw new UnreadableRow("its quotation marks may enclose other rows: check them");
         }
     }
 

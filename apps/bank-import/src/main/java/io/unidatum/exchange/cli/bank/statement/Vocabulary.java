@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The marks and statuses that banks commonly use. They serve only to propose the lists of a reading. */
+/** The marks and statuses that banks commonly use. They propose a reading, and never cause a credit. */
 final class Vocabulary {
     /** Each mark of credits, with the mark of debits that goes with it. */
     private static final List<List<String>> PAIRS = Stream.of(("c/d cr/dr crdt/dbit credit/debit in/out"
@@ -29,7 +29,12 @@ final class Vocabulary {
     static boolean isStatus(final String cell) {
         return BOOKED.contains(Texts.key(cell))
                 || isPending(cell)
-                || cell.matches("(?i)failed|re(jected|turned|verted)");
+                || isReturned(cell)
+                || cell.matches("(?i)failed|rejected");
+    }
+
+    static boolean isReturned(final String cell) {
+        return cell.matches("(?i)returned|reversed|reverted|recalled|refunded");
     }
 
     static boolean isPending(final String cell) {

@@ -13,6 +13,7 @@ import io.unidatum.exchange.testing.property.Generators;
 import io.unidatum.exchange.testing.property.Property;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -180,6 +181,30 @@ class CsvFileTest {
                 .containsExactly("line 3 is another header: split the file there");
         assertThat(Statements.stops(row + header + row))
                 .containsExactly("line 1 is a payment above the header: move it below");
+    }
+
+    @Test
+    void shouldCreditNoRowsThatStrayQuotationMarksHaveMerged() {
+        final String file = """
+                Date,Text,Amount
+                2027-01-02,"Big RF33141001,10.00
+                2027-01-02,Rent,11.00
+                2027-01-02,TV 55",%s
+                2027-01-03,"Ann Lee,
+                RF06141002",13.00
+                """;
+
+        for (final String amount : List.of("12.00", "-12.00")) {
+            assertThat(outcomes(file.formatted(amount)))
+                    .containsExactly("its quotation marks may enclose other rows: check them", "13");
+        }
+    }
+
+    @Test
+    void shouldSuspectAReturnedRowOfBeingADebit() {
+        assertThat(rows("Text,Amount,Status\nRF33141001,5,Booked\nRF33141001,5,Returned\nRF33141001,5,Pending"))
+                .extracting(PaymentRow::kind)
+                .containsExactly(PaymentRow.Kind.CREDIT, PaymentRow.Kind.UNMARKED, PaymentRow.Kind.OTHER);
     }
 
     @Test

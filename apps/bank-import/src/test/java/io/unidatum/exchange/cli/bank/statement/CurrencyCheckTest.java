@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CurrencyCheckTest {
@@ -16,6 +17,9 @@ class CurrencyCheckTest {
                 "Statement of account 4711, currency: HUF",
                 "Account 4711 (HUF)",
                 "Currency,huf",
+                "Forint account 4711",
+                "All amounts in dollars",
+                "Konto in Franken",
                 "Amounts in $",
                 "Devizanem: Ft",
                 "Kontoauszug in Schweizer Franken",
@@ -35,6 +39,7 @@ class CurrencyCheckTest {
             strings = {
                 "Statement of account 4711, currency: EUR",
                 "ALL TRANSACTIONS",
+                "Real Estate Ltd, Frankfurt",
                 "BOB SMITH PTE LTD",
                 "Currency: all",
                 "Balance,€1200",
@@ -42,6 +47,15 @@ class CurrencyCheckTest {
             })
     void shouldNotTakeOtherWordsForCurrencies(final String title) {
         assertThat(stops(title + TABLE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Dollar account,0", "US Dollar account,0", "Canadian Dollar account,1"})
+    void shouldTellCurrenciesOfOneNameApart(final String title, final int stops) {
+        final Asset usd = new Asset(1, "USD", 2);
+        final CsvFile file = CsvFile.read(Sheet.of(title + TABLE, usd), usd, KeptReading.NONE, new Corrections());
+
+        assertThat(file.statement().stops()).hasSize(stops);
     }
 
     @Test
@@ -54,6 +68,7 @@ class CurrencyCheckTest {
     @ValueSource(
             strings = {
                 "account,Amount (USD)\n1001,5",
+                "account,AmountHUF\n1001,5",
                 "account,Amount,Balance (USD)\n1001,5,5",
                 "account,Amount,Balance\n1001,5,5 USD"
             })
