@@ -87,6 +87,11 @@ final class ImportPlanner {
                 .toList();
         ledger.withIds(ids).forEach(deposit -> booked.put(deposit.id(), deposit));
         for (final ImportedPayment payment : payments) {
+            // A transaction may be stored under a hundred spellings, which are too many to search for all rows at once.
+            final PaymentId reference = payment.reference();
+            if (reference != null && reference.transaction() != null) {
+                ledger.withIds(reference.storedIds()).forEach(deposit -> booked.putIfAbsent(reference.hex(), deposit));
+            }
             payment.ownIds()
                     .filter(booked::containsKey)
                     .forEach(id -> outcomes.recognise(payment.row(), booked.get(id)));
@@ -139,7 +144,7 @@ final class ImportPlanner {
         } else if (reference == null) {
             return null;
         }
-        final Deposit other = underReference(reference);
+        final Deposit other = booked.get(reference.hex());
         if (outcomes.isOpen(other)) {
             return "its " + reference.describe() + " was credited to account " + other.account()
                     + ", but the account, amount, date or label differs";
@@ -150,20 +155,12 @@ final class ImportPlanner {
         return isCreditedByCustody ? "its " + reference.describe() + " pays this account already" : null;
     }
 
-    private Deposit underReference(final PaymentId reference) {
-        return reference.storedIds().stream()
-                .map(booked::get)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
-    }
-
     private void add(final ImportedPayment payment, final ImportPlan plan) {
         final PaymentRow row = payment.row();
         final PaymentId reference = payment.reference();
         // A reference is the id of only one row, and only if no other payment has it.
         final boolean ownsReference =
-                reference != null && uses.remove(reference.hex(), 1) && underReference(reference) == null;
+                reference != null && uses.remove(reference.hex(), 1) && !booked.containsKey(reference.hex());
         if (outcomes.isCredited(row)) {
             plan.rows().add(ImportPlan.Row.of(row, ImportPlan.REPEATED, null, null));
         } else if (outcomes.isNew(row)) {

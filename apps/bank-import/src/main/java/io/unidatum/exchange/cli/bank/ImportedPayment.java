@@ -35,7 +35,7 @@ record ImportedPayment(PaymentRow row, PaymentId reference, String contentId, Se
         for (final PaymentRow row : rows) {
             final Set<String> aliases = new LinkedHashSet<>();
             for (final String reference : row.references()) {
-                aliases.addAll(new PaymentId(reference).storedIds());
+                aliases.add(new PaymentId(reference).hex());
                 aliases.add(id(content(row, reference, assetId, label), 1));
             }
             final String withoutId = content(row, "", assetId, label);

@@ -170,12 +170,8 @@ record Repeats(Asset asset, ImportOrigin origin, NavigableSet<LocalDate> period,
 
     private void hold(final PaymentRow row, final Deposit deposit) {
         outcomes.explained().add(deposit.id());
-        if (outcomes.isNew(row)) {
-            outcomes.hold(
-                    row,
-                    "it may repeat the payment of " + asset.format(deposit.amount()) + " that was credited on "
-                            + deposit.creditedOn() + " (" + Objects.toString(deposit.reference(), "no reference")
-                            + ")");
-        }
+        final String reference = Objects.toString(deposit.reference(), "no reference");
+        final String credit = " that was credited on " + deposit.creditedOn() + " (" + reference + ")";
+        outcomes.hold(row, "it may repeat the payment of " + asset.format(deposit.amount()) + credit);
     }
 }

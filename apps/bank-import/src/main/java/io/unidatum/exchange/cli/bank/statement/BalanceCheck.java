@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -40,11 +39,9 @@ record BalanceCheck(Sheet sheet, Reading reading, RowReader reader) {
             if (!isTotal && reader.isInAsset(line) && !hasLabel(line, OPENING) && !hasLabel(line, CLOSING)) {
                 final boolean isKnown = row.amount() != 0 && row.kind() != PaymentRow.Kind.UNMARKED;
                 final BigDecimal amount = Decimal8.toBigDecimal(row.isDebit() ? -row.amount() : row.amount());
-                entries.add(new Entry(
-                        "balance in line " + line.number(),
-                        isKnown ? amount : null,
-                        reader.isBooked(line),
-                        balance(line)));
+                final BigDecimal balance = reader.number(line.cell(reading.index(Column.BALANCE)));
+                final String place = "balance in line " + line.number();
+                entries.add(new Entry(place, isKnown ? amount : null, reader.isBooked(line), balance));
             }
         }
         // Banks list either the oldest or the newest row first, and the balances show which.
@@ -88,13 +85,12 @@ record BalanceCheck(Sheet sheet, Reading reading, RowReader reader) {
         final List<BigDecimal> found = Stream.concat(
                         sheet.title().stream(), sheet.lines().stream().filter(reader::isInAsset))
                 .filter(line -> hasLabel(line, labels))
-                .flatMap(line -> Optional.ofNullable(
-                        line.number() > sheet.header().line().number() ? balance(line) : null)
-                        .or(() -> line.cells().stream()
+                .flatMap(
+                        line -> line.cells().stream()
                                 .map(reader::number)
                                 .filter(Objects::nonNull)
-                                .reduce((one, next) -> next))
-                        .stream())
+                                .reduce((one, next) -> next)
+                                .stream())
                 .distinct()
                 .toList();
         return found.size() == 1 ? found.get(0) : null;
@@ -105,9 +101,5 @@ record BalanceCheck(Sheet sheet, Reading reading, RowReader reader) {
         return line.cells().stream().map(Texts::key).anyMatch(key -> labels.stream()
                         .anyMatch(key::startsWith))
                 && line.cells().stream().noneMatch(CustomerReference::isAttemptedIn);
-    }
-
-    private BigDecimal balance(final Line line) {
-        return reader.number(line.cell(reading.index(Column.BALANCE)));
     }
 }

@@ -2,18 +2,11 @@ package io.unidatum.exchange.cli.bank.statement;
 
 import io.unidatum.exchange.cli.bank.statement.Corrections.Balances;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
-import io.unidatum.exchange.runtime.postgres.Sql;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A CSV file of payments, read by the confirmed reading of its header or by a proposed one. */
-public record CsvFile(Asset asset, ReadingReport report, Statement statement) {
-    private static final String KEEP = """
-            INSERT INTO desk.column_meanings (layout, asset_id, meanings, decimal_mark, date_order, balances, author)
-            VALUES (?, ?, ?, upper(?), upper(?), upper(?), ?)""";
-
+public record CsvFile(ReadingReport report, Statement statement) {
     static CsvFile read(final Sheet sheet, final Asset asset, final KeptReading kept, final Corrections corrections) {
         final List<String> stops = new ArrayList<>();
         final Reading reading = new Proposal(sheet, asset, kept).reading(corrections, stops);
@@ -41,22 +34,7 @@ public record CsvFile(Asset asset, ReadingReport report, Statement statement) {
         // The lists decide only whether a row is credited, so a payment's id does not depend on them.
         final String identity = reading.text(Column::identifies) + " " + reading.mark() + " " + reading.order();
         return new CsvFile(
-                asset,
                 ReadingReport.of(sheet, reading, kept.isConfirmed() && reading.equals(kept.reading())),
                 new Statement(sheet.header().fingerprint(), identity, rows, balances.closing(), stops));
-    }
-
-    /** Keeps the reading for all files with this header and asset. */
-    public void confirm(final Connection connection, final String author) throws SQLException {
-        final Object[] values = {
-            statement.layout(),
-            asset.id(),
-            report.meanings(),
-            report.decimalMark(),
-            report.dateOrder(),
-            report.balances(),
-            author
-        };
-        Sql.change(connection, KEEP, values);
     }
 }

@@ -5,6 +5,7 @@ import io.unidatum.exchange.cli.bank.ImportPreview;
 import io.unidatum.exchange.cli.bank.statement.Asset;
 import io.unidatum.exchange.cli.bank.statement.BankFile;
 import io.unidatum.exchange.cli.bank.statement.Corrections;
+import io.unidatum.exchange.cli.bank.statement.KeptReading;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
@@ -128,7 +129,7 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
             }
             // The reading is kept first, so that an interrupted import is repeated with the same ids.
             if (confirm && !payments.isConfirmed()) {
-                payments.csv().confirm(connection, by());
+                KeptReading.keep(connection, payments, by());
             }
             if (credit) {
                 credit(client, preview, checkedSequence);
