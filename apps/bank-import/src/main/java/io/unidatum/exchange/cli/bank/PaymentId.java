@@ -65,9 +65,7 @@ public record PaymentId(String typed) {
         return ids;
     }
 
-    /**
-     * Returns the text for statements. It is shortened, and characters are replaced, as the journal's field requires.
-     */
+    /** Returns the text for statements, with the length and the characters that the journal's field allows. */
     public String readable() {
         if (transaction() != null) {
             return compact().toLowerCase(Locale.ROOT);

@@ -81,8 +81,7 @@ final class RowReader {
         final BigDecimal written = amount(line);
         BigDecimal amount = isMarkedAsDebit(line) ? written.abs().negate() : written;
         for (final String fee : cells(Column.FEE, line)) {
-            amount = amount.subtract(
-                    AmountReader.read(fee, reading.mark(), asset).abs());
+            amount = amount.subtract(amount(fee).abs());
         }
         return amount;
     }
@@ -108,19 +107,19 @@ final class RowReader {
     /** Says why a row is no booked credit in the asset. */
     private Optional<String> obstacle(final Line line, final BigDecimal amount) {
         final String id = cell(Column.REFERENCE, line);
-        String problem = null;
-        if (asset.units(amount) == 0) {
-            problem = amount.toPlainString() + " is no amount of " + asset.name() + ", which has " + asset.decimals()
-                    + " decimals";
+        final Optional<String> unbooked =
+                unnamed(line, Column.CURRENCY, "currency").or(() -> notBooked(line));
+        if (unbooked.isPresent()) {
+            return unbooked;
+        } else if (asset.units(amount) == 0) {
+            return Optional.of(amount.toPlainString() + " is no amount of " + asset.name() + ", which has "
+                    + asset.decimals() + " decimals");
         } else if (has(Column.DATE) && date(line) == null) {
-            problem = Texts.quote(cell(Column.DATE, line)) + " is not a date such as 2027-01-31";
+            return Optional.of(Texts.quote(cell(Column.DATE, line)) + " is not a date such as 2027-01-31");
         } else if (AmountReader.SCIENTIFIC.matcher(id).matches()) {
-            problem = "a spreadsheet has rounded the reference to " + id + ": use the bank's own file";
+            return Optional.of("a spreadsheet has rounded the reference to " + id + ": use the bank's own file");
         }
-        final Optional<String> own = Optional.ofNullable(problem);
-        return unnamed(line, Column.CURRENCY, "currency")
-                .or(() -> notBooked(line))
-                .or(() -> own);
+        return Optional.empty();
     }
 
     private LocalDate date(final Line line) {
@@ -165,18 +164,18 @@ final class RowReader {
     }
 
     private BigDecimal amount(final Line line) throws UnreadableRow {
-        final BigDecimal amount = amount(has(Column.AMOUNT) ? Column.AMOUNT : Column.CREDIT, line);
-        final BigDecimal debit = amount(Column.DEBIT, line);
+        final BigDecimal amount = amount(cell(has(Column.AMOUNT) ? Column.AMOUNT : Column.CREDIT, line));
+        final BigDecimal debit = amount(cell(Column.DEBIT, line));
         if (debit.signum() == 0 && amount.signum() == 0) {
             throw new UnreadableRow("it has no amount");
-        } else if (debit.signum() != 0 && amount(Column.CREDIT, line).signum() > 0) {
+        } else if (debit.signum() != 0 && amount(cell(Column.CREDIT, line)).signum() > 0) {
             throw new UnreadableRow("it has both a credit and a debit");
         }
         return debit.signum() == 0 ? amount : debit.abs().negate();
     }
 
-    private BigDecimal amount(final Column column, final Line line) throws UnreadableRow {
-        return AmountReader.read(cell(column, line), reading.mark(), asset);
+    private BigDecimal amount(final String cell) throws UnreadableRow {
+        return AmountReader.read(cell, reading.mark(), asset);
     }
 
     /** A customer's reference may continue in the next column of the remittance text, but not in any other. */

@@ -105,10 +105,9 @@ record Sheet(List<Line> title, Header header, List<Line> lines, Set<Long> repeat
         final List<Line> first = new ArrayList<>();
         try {
             Line.split(text, delimiter, MAX_TITLE_LINES + 1, first);
-            return first;
         } catch (final UserError ex) {
             // The delimiter may be the wrong one. If it is right, reading the whole file reports the error.
-            return first;
         }
+        return first;
     }
 }

@@ -111,12 +111,11 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
         requireVersion(view, EncodingVersions.LIFECYCLES, "an import");
         final AssetView found = asset(view, asset);
         final Asset target = new Asset(found.assetId(), found.name(), found.decimals());
-        final long sequence = view.sequence();
         try (Connection connection =
                 postgres.connections(data, "exchange-import").getConnection()) {
             final byte[] content = uploaded == null ? readFile() : uploaded;
             final BankFile payments = BankFile.read(connection, content, target, corrections);
-            final long checkedSequence = OneTimeCommand.awaitLedger(connection, sequence);
+            final long checkedSequence = OneTimeCommand.awaitLedger(connection, view.sequence());
             final ImportPreview preview = ImportPreview.of(connection, payments, label());
             final List<String> stops = stops(payments);
             if (client != null && client.isDryRun()) {
