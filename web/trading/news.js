@@ -52,15 +52,17 @@ export class News extends Source {
     account.on('change', () => {
       this.saver ??= setTimeout(() => this.save(), SAVED_MS);
     });
-    // The timer ends with the page. Changes that have not been reported yet must come again on the next visit.
-    addEventListener('pagehide', () => this.changes.size === 0 && this.save());
+    // The timer ends with the page.
+    addEventListener('pagehide', () => this.save());
   }
 
   /** Whoever comes back hears what happened in between. */
   save() {
     this.saver = null;
     if (this.place && this.account.heard !== null) {
-      remember(`${this.place} heard`, this.account.heard);
+      // Changes that have not been reported yet must come again on the next visit.
+      const heard = [...this.changes.values()].reduce((least, { order }) => Math.min(least, order.sequence - 1), this.account.heard);
+      remember(`${this.place} heard`, heard);
     }
   }
 

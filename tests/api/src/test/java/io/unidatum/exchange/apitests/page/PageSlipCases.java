@@ -76,6 +76,24 @@ abstract class PageSlipCases extends PageCases {
     }
 
     @Test
+    void shouldReportOnTheNextVisitAFillThatThePageHadNoTimeToReport() {
+        market.limit(TRADER, "buy", "4", "100");
+        market.open();
+        browser.awaitText("#panel-open", "100.00");
+        // From here on, only short timers fire, so the page has neither reported nor saved anything when it is left.
+        browser.run("""
+                const schedule = window.setTimeout;
+                window.setTimeout = (task, ms, ...rest) => schedule(ms >= 300 ? () => {} : task, ms, ...rest);""");
+        market.limit(TAKER, "sell", "1.25", "100");
+        browser.awaitText("#panel-open", "1.25");
+        browser.open("about:blank");
+
+        market.open();
+        browser.click("#bell");
+        browser.awaitText("#panel-news", "Bought 1.25 " + market.coin() + " at 100.00.");
+    }
+
+    @Test
     void shouldTriggerAnAlertWhenAnotherMarketOnlyTouchesThePrice() {
         market.trade("94", "100");
         market.open();
