@@ -64,7 +64,8 @@ class LostPermissionTest {
             socket.next("authenticated");
 
             makeReadOnly();
-            socket.send("{\"type\":\"cancel_all\",\"id\":1,\"symbol\":\"DEC94/USD\"}");
+            // The gateway's timer may notice the change first. It sends the same error, and closes the connection.
+            socket.sendUnlessClosed("{\"type\":\"cancel_all\",\"id\":1,\"symbol\":\"DEC94/USD\"}");
 
             assertThat(socket.next("error").path("code").asText()).isEqualTo("KEY_CHANGED");
         }
