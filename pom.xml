@@ -37,7 +37,7 @@
     <module>ledger-adapter</module>
     <module>tests/exchange</module>
     <module>tests/api</module>
-    <module>apps/command-line</module>
+    <module>libraries/command-support</module>
     <module>apps/bank-import</module>
     <module>apps/operator</module>
     <module>apps/console</module>
@@ -489,7 +489,7 @@
       </dependency>
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
-        <artifactId>command-line</artifactId>
+        <artifactId>command-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -12,7 +12,7 @@ override OPTIONS += $(if $(filter quick,$(TIER)),\
 # A lane tests its modules one after the other. Its number selects its range of ports: see the class FreePorts. The longest
 # lanes come first, so that all end at about the same time.
 override LANE_0 := tests/api
-override LANE_1 := apps/%
+override LANE_1 := apps/% libraries/command-support
 override LANE_2 := tests/cluster
 override LANE_3 := ledger-adapter edge-gateway md-publisher trader-client web/%
 override LANE_4 := libraries/% tests/%

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>command-line</artifactId>
+      <artifactId>command-support</artifactId>
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>

@@ -8,8 +8,8 @@
     <version>0.7.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>command-line</artifactId>
-  <name>command-line</name>
+  <artifactId>command-support</artifactId>
+  <name>command-support</name>
   <description>What all commands share: settings, logging, the memory model and the life cycle of a process</description>
 
   <dependencies>
