@@ -20,7 +20,6 @@
     <module>cluster-service</module>
     <module>libraries/cluster-client</module>
     <module>libraries/ledger-schema</module>
-    <module>web/manual</module>
     <module>web/server</module>
     <module>apps/accounts</module>
     <module>apps/webhooks</module>
@@ -425,11 +424,6 @@
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
         <artifactId>cluster-client</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.unidatum.exchange</groupId>
-        <artifactId>api-docs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -21,7 +21,7 @@ override LANES := 0 1 2 3 4 5
 
 # The tests of these modules only compute. They have no servers that could time out, so they can use the CPU time that
 # the target 'alone' leaves.
-override LANE_computing := libraries/aeron-patch order-book sbe-schemas tools/simulator web/manual
+override LANE_computing := libraries/aeron-patch order-book sbe-schemas tools/simulator
 
 # Each module with tests in this tier belongs to the first lane that matches it.
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow|@ArchTag,@Test)

@@ -15,7 +15,7 @@
 
   <properties>
     <distribution>${project.basedir}/../../apps/launcher/target/exchange</distribution>
-    <manual>${project.basedir}/../../web/manual/target/classes/io/unidatum/exchange/docs/site</manual>
+    <manual>${project.basedir}/../../web/server/target/classes/io/unidatum/exchange/docs/site</manual>
     <package.maintainer>Local build &lt;root@localhost&gt;</package.maintainer>
   </properties>
 

@@ -10,21 +10,17 @@
   </parent>
   <artifactId>web-pages</artifactId>
   <name>web-pages</name>
-  <description>Packages the web pages and serves them</description>
+  <description>Packages the web pages and the manual, and serves them</description>
 
   <properties>
     <pages>${project.build.outputDirectory}/io/unidatum/exchange/web</pages>
-    <made.resources>io/unidatum/exchange/web/**</made.resources>
+    <made.resources>io/unidatum/exchange/web/**,io/unidatum/exchange/docs/site/**</made.resources>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>runtime</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.unidatum.exchange</groupId>
-      <artifactId>api-docs</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
@@ -38,6 +34,27 @@
       <!-- Served to browsers: charts. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
+    </dependency>
+    <!-- Only the build needs these four, to make the manual's pages from docs/. -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
@@ -59,6 +76,9 @@
   <build>
     <!-- The other pages import the trading page's modules from their parent folder, so they are packaged below it. -->
     <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
       <resource>
         <directory>../trading</directory>
         <targetPath>io/unidatum/exchange/web</targetPath>
@@ -108,6 +128,37 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>make-pages</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.unidatum.exchange.docs.DocsBuilder</mainClass>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>${project.basedir}/../../docs</argument>
+                <argument>${project.build.outputDirectory}/io/unidatum/exchange/docs/site</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- The jar holds the finished pages, without the code that makes them. -->
+          <excludes>
+            <exclude>io/unidatum/exchange/docs/*.*</exclude>
+          </excludes>
+        </configuration>
       </plugin>
     </plugins>
   </build>
