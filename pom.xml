@@ -30,8 +30,6 @@
     <module>libraries/networks</module>
     <module>tools/driver</module>
     <module>tests/support</module>
-    <module>tests/cluster</module>
-    <module>tests/networks</module>
     <module>apps/vault</module>
     <module>ledger-adapter</module>
     <module>tests/exchange</module>
@@ -55,6 +53,7 @@
       <id>runnable</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests>
         <sbom.phase>none</sbom.phase>
       </properties>
     </profile>
@@ -84,6 +83,8 @@
                     <property name="copy" value="${shared}/io/unidatum/exchange/${project.artifactId}/${project.version}/${project.build.finalName}"/>
                     <!-- A newer time would make the modules that depend on this one compile again. -->
                     <copy file="${project.build.directory}/${project.build.finalName}.jar" tofile="${copy}.jar"
+                          preservelastmodified="true" granularity="0" failonerror="false" quiet="true"/>
+                    <copy file="${project.build.directory}/${project.build.finalName}-tests.jar" tofile="${copy}-tests.jar"
                           preservelastmodified="true" granularity="0" failonerror="false" quiet="true"/>
                     <copy file="pom.xml" tofile="${copy}.pom" overwrite="true"/>
                     <echo file="${shared}/tail.txt" message="${settings.localRepository}"/>

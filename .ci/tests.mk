@@ -13,7 +13,7 @@ override OPTIONS += $(if $(filter quick,$(TIER)),\
 # lanes come first, so that all end at about the same time.
 override LANE_0 := tests/api
 override LANE_1 := apps/% libraries/command-support
-override LANE_2 := tests/cluster
+override LANE_2 := cluster-service
 override LANE_3 := ledger-adapter edge-gateway md-publisher trader-client web/%
 override LANE_4 := libraries/% tests/%
 override LANE_5 := %

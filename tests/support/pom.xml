@@ -10,12 +10,18 @@
   </parent>
   <artifactId>test-support</artifactId>
   <name>test-support</name>
-  <description>Shared fixtures: the test cluster, the reference model, PostgreSQL, chain nodes and the browser</description>
+  <description>Shared fixtures: PostgreSQL, the browser, and those of cluster-service and networks</description>
 
   <dependencies>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>cluster-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>cluster-service</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <!-- This module queries the ledger's tables. -->
@@ -36,6 +42,12 @@
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>networks</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.unidatum.exchange</groupId>
+      <artifactId>networks</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
