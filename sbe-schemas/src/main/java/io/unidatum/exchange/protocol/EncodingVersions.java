@@ -59,6 +59,9 @@ public final class EncodingVersions {
      */
     public static final int SAFEGUARDS = 14;
 
+    /** The lowest version at which an exchange serves. Older rules exist only to replay stored logs. */
+    public static final int MIN_SERVED = CUTOFFS;
+
     /** The highest snapshot version. Each snapshot version takes effect with a new event encoding version. */
     public static final int LAST_SNAPSHOT = 11;
 

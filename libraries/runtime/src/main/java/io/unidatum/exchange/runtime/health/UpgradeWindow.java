@@ -15,6 +15,10 @@ public final class UpgradeWindow {
     public static final String ADVICE = "A rolling upgrade starts from 0.6.0. Stop every process of the"
             + " exchange before you upgrade, or upgrade to 0.6.0 first: see 'exchange manual upgrade#older-builds'";
 
+    /** The reason that a process gives for not serving while the encoding version in use is too low. */
+    public static final String AWAITS_UPGRADE = "the exchange's data is not at encoding version 13 yet: run"
+            + " 'exchange upgrade', or 'exchange admin init' for a new exchange";
+
     private UpgradeWindow() {}
 
     /** Whether a node reports a build that is too old. False for a standby, and for a node that has not responded. */
