@@ -106,35 +106,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- Account names were ASCII in 0.2.1. For UTF-8, the tool leaves out two methods that programs may still call. -->
-          <execution>
-            <id>add-deprecated-methods</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <macrodef name="add-methods">
-                  <attribute name="file"/>
-                  <attribute name="to"/>
-                  <sequential>
-                    <loadfile property="@{file}" srcFile="src/main/codec-additions/@{file}">
-                      <filterchain>
-                        <replacestring from="@CLASS@" to="\2"/>
-                      </filterchain>
-                    </loadfile>
-                    <replaceregexp match="(public final class (\w+).*)\}" replace="\1${@{file}}}" flags="s" encoding="UTF-8">
-                      <fileset dir="${sbe.staging}"
-                               includes="**/SetSubAccount@{to}.java,**/SubAccountChanged@{to}.java,**/AccountState@{to}.java"/>
-                    </replaceregexp>
-                  </sequential>
-                </macrodef>
-                <add-methods file="name-encoder.txt" to="Encoder"/>
-                <add-methods file="name-decoder.txt" to="Decoder"/>
-              </target>
-            </configuration>
-          </execution>
           <!-- The tool rewrites every codec, which would recompile nearly every module on each build. -->
           <execution>
             <id>take-changed-codecs</id>

@@ -54,14 +54,4 @@ public final class OrderTypes {
     public static boolean acceptsTriggeredOrders(final InstrumentStatus status) {
         return status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY;
     }
-
-    /**
-     * The former name of {@link #acceptsTriggeredOrders}.
-     *
-     * @deprecated Use that method. Kept for programs compiled against earlier releases.
-     */
-    @Deprecated
-    public static boolean letsTriggeredIn(final InstrumentStatus status) {
-        return acceptsTriggeredOrders(status);
-    }
 }

@@ -70,14 +70,4 @@ public final class RejectMemory {
             default -> false;
         };
     }
-
-    /**
-     * The former name of {@link #isTransient}.
-     *
-     * @deprecated Use that method. Kept for programs compiled against earlier releases.
-     */
-    @Deprecated
-    public static boolean passesSoon(final RejectReason reason) {
-        return isTransient(reason);
-    }
 }
