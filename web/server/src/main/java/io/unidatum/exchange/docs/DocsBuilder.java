@@ -80,17 +80,11 @@ public final class DocsBuilder {
             files.put(name, bytes(resource(name)));
         }
 
-        final MovedAnchors moved = new MovedAnchors(resource("moved-anchors.txt"), pages);
         pages.put(Contents.INDEX, new ServedPage(Contents.INDEX, resource("index.md") + contents.markdown("")));
         for (final ServedPage page : pages.values()) {
             files.put(page.name() + ".md", bytes(page.markdown()));
-            files.put(page.name() + ".html", bytes(HtmlPage.of(page, contents, moved.from(page))));
+            files.put(page.name() + ".html", bytes(HtmlPage.of(page, contents)));
         }
-        moved.removedPages().forEach((name, address) -> {
-            final String markdown = address.replaceFirst("#|$", ".md$0");
-            files.put(name + ".md", bytes("This page has [moved](" + markdown + ").\n"));
-            files.put(name + ".html", bytes(HtmlPage.redirectTo(address)));
-        });
         return files;
     }
 

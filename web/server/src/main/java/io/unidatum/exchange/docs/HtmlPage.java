@@ -50,39 +50,11 @@ final class HtmlPage {
             </html>
             """;
 
-    private static final String REDIRECT = """
-            <!doctype html>
-            <html lang="en">
-            <head>
-              <meta charset="utf-8">
-              <meta http-equiv="refresh" content="0; url=%1$s">
-              <title>Moved: Unidatum Exchange</title>
-            </head>
-            <body><a href="%1$s">This page has moved.</a></body>
-            </html>
-            """;
-
     private HtmlPage() {}
 
-    /** Renders a page that sends the browser to another address. */
-    static String redirectTo(final String address) {
-        return REDIRECT.formatted(address);
-    }
-
-    /**
-     * Renders a page. Each anchor whose content has moved becomes a link to the new location, which the page's script
-     * follows.
-     */
-    static String of(final ServedPage page, final Contents contents, final Map<String, String> moved) {
+    static String of(final ServedPage page, final Contents contents) {
         // An empty header cell labels nothing, so render it as a data cell.
-        final StringBuilder text =
-                new StringBuilder(RENDERER.render(page.parse()).replace("<th></th>", "<td></td>"));
-        moved.forEach((anchor, address) -> {
-            if (text.indexOf(" id=\"" + anchor + "\"") < 0) {
-                text.append(
-                        "<a class=\"moved\" id=\"%s\" href=\"%s\">This has moved.</a>\n".formatted(anchor, address));
-            }
-        });
+        final String text = RENDERER.render(page.parse()).replace("<th></th>", "<td></td>");
         return FRAME.formatted(escape(page.title()), page.name(), navigation(page, contents), page.name(), text);
     }
 
@@ -90,7 +62,7 @@ final class HtmlPage {
      * Returns whether a code span in a row's first cell gets an anchor. Error codes, numbers, alert names and setting
      * names do.
      */
-    static boolean isAnchor(final String code) {
+    private static boolean isAnchor(final String code) {
         return code.matches("[A-Z]\\w+|-?\\d+");
     }
 

@@ -1,4 +1,4 @@
-// Follows anchors that have moved, and searches all pages here in the browser, once their text has been fetched.
+// Searches all pages here in the browser, once their text has been fetched.
 import { h } from '../page/docs/dom.js';
 
 const MOST = 12;
@@ -7,16 +7,6 @@ const found = document.querySelector('#found');
 let sections;
 
 field.closest('search').hidden = false;
-
-function followMoved() {
-  const target = document.getElementById(location.hash.slice(1));
-  if (target?.matches('.moved')) {
-    location.replace(target.href);
-  }
-}
-
-followMoved();
-window.addEventListener('hashchange', followMoved);
 
 const load = () => (sections ??= fetch('search.json').then((answer) => answer.json()));
 

@@ -61,29 +61,8 @@ class DocsBuilderTest {
 
     @Test
     void shouldLeadToTheRowOfAnAlertOrAnError() {
-        assertThat(isThere("", "operations#NodeDown")).isTrue();
+        assertThat(isThere("", "runbook#NodeDown")).isTrue();
         assertThat(text("errors.html")).contains("<tr id=\"MALFORMED_JSON\">", "<code id=\"INVALID_TYPE\">");
-    }
-
-    @Test
-    void shouldKeepEveryAddressThatWasServed() throws IOException {
-        final List<String> served = Files.readAllLines(Path.of("src/test/resources/served-anchors.txt")).stream()
-                .filter(line -> !line.startsWith("#"))
-                .map(line -> line.split(" "))
-                .flatMap(words -> Stream.of(words).skip(1).map(anchor -> words[0] + "#" + anchor))
-                .toList();
-
-        assertThat(served)
-                .contains("rest-api#errors")
-                .filteredOn(address -> !isThere("", address))
-                .isEmpty();
-    }
-
-    @Test
-    void shouldRedirectAPageThatWasRemoved() {
-        assertThat(text("several-clusters.html")).contains("url=architecture#markets-on-several-clusters");
-        assertThat(text("several-clusters.md")).contains("(architecture.md#markets-on-several-clusters)");
-        assertThat(text("index.md")).doesNotContain("several-clusters");
     }
 
     @Test
@@ -112,7 +91,6 @@ class DocsBuilderTest {
                 .containsSubsequence("## Traders", "## Developers", "(reference.md)", "## Operators");
         files.keySet().stream()
                 .filter(name -> name.endsWith(".md") && !name.equals("index.md"))
-                .filter(name -> !text(name).startsWith("This page has [moved]"))
                 .forEach(name -> assertThat(text("llms.txt")).contains("](/docs/" + name + ")"));
         Pattern.compile("]\\(/docs/([^)]+)\\)")
                 .matcher(text("llms.txt") + text("llms-development.txt"))

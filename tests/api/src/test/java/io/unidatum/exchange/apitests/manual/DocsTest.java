@@ -84,7 +84,7 @@ class DocsTest {
             browser.click("#found a");
             browser.awaitText("main", "Idempotency and retries");
             assertThat(browser.run("return location.hash").toString()).contains("idempotency");
-            browser.open("http://127.0.0.1:" + gateway.restPort() + "/docs/matching#NO_LIQUIDITY");
+            browser.open("http://127.0.0.1:" + gateway.restPort() + "/docs/errors#NO_LIQUIDITY");
             browser.awaitText("tr:target", "the other side is empty");
             assertThat(browser.findings()).isEmpty();
             assertThat(browser.errors()).isEmpty();
