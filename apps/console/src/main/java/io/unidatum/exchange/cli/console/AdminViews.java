@@ -216,8 +216,8 @@ final class AdminViews {
     static List<Map<String, Object>> withdrawals(final AdminRunner runner, final boolean withNames) {
         final StateQuery query =
                 StateQuery.of(Scope.WITHDRAWING, 0, Detail.WITHDRAWALS).limitedTo(MAX_ROWS);
-        final List<ClusterWithdrawal> open = runner.read(
-                state -> ClusterWithdrawal.of(state.read(query)).limit(MAX_ROWS).toList());
+        final List<ClusterWithdrawal> open =
+                ClusterWithdrawal.of(runner.state().read(query)).limit(MAX_ROWS).toList();
         final Map<Long, WithdrawalStanding> standings = new Payability(runner::database).standings(open);
         return open.stream()
                 .map(each -> withdrawal(each, standings.get(each.id()), withNames))

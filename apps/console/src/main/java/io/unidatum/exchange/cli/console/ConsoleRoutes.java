@@ -69,7 +69,7 @@ final class ConsoleRoutes {
         routes.put("POST /api/session/end", people::end);
         routes.put("GET /api/people", people::list);
         routes.put("GET /api/overview", call -> overview.report());
-        routes.put("GET /api/markets", call -> runner.read(AdminViews::markets));
+        routes.put("GET /api/markets", call -> AdminViews.markets(runner.state()));
         routes.put("GET /api/last-day", call -> queries.query(call.person(), List.of("last-day"), Map.of()));
         routes.put("GET /api/revenue", revenue::report);
         routes.put("GET /api/revenue/file", call -> {
@@ -77,7 +77,7 @@ final class ConsoleRoutes {
             return revenue.file(call);
         });
         routes.put("GET /api/revenue/overview", call -> revenue.overview());
-        routes.put("GET /api/revenue/uncollected", call -> runner.read(RevenueService::uncollected));
+        routes.put("GET /api/revenue/uncollected", call -> RevenueService.uncollected(runner.state()));
         routes.put("GET /api/status", call -> queries.status());
         routes.put("GET /api/search", customers::search);
         routes.put("GET /api/account", customers::account);

@@ -52,7 +52,7 @@ final class CustomerService {
     /** Searches by every kind of identifier. Without PostgreSQL, only account numbers and open order ids are found. */
     Map<String, Object> search(final Call call) {
         final String text = plain(call.text("find", ""));
-        final List<Map<String, Object>> hits = new ArrayList<>(runner.read(state -> AdminViews.search(state, text)));
+        final List<Map<String, Object>> hits = new ArrayList<>(AdminViews.search(runner.state(), text));
         final Map<String, Object> response = new HashMap<>(Map.of("hits", hits));
         auditAccess(call.person(), text.isEmpty() ? "listed the customers" : AuditLog.SEARCH + text);
         try {
@@ -61,7 +61,7 @@ final class CustomerService {
         } catch (final RequestRefusal | UserError ex) {
             response.put("problem", ex.getMessage());
         }
-        response.put("accounts", runner.read(state -> AdminViews.accounts(state, hits)));
+        response.put("accounts", AdminViews.accounts(runner.state(), hits));
         return response;
     }
 
@@ -125,7 +125,7 @@ final class CustomerService {
 
     /** Returns the account's current state in the cluster. */
     Map<String, Object> account(final Call call) {
-        return runner.read(state -> AdminViews.details(state, numberOf(call)));
+        return AdminViews.details(runner.state(), numberOf(call));
     }
 
     /** Returns the requested lists of account history and owner details. */

@@ -1,16 +1,8 @@
 package io.unidatum.exchange.client.view;
 
-import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
-import io.unidatum.exchange.protocol.EventListener;
-import io.unidatum.exchange.protocol.EventReader;
 import io.unidatum.exchange.protocol.ProtocolLimits;
-import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.SpaceState;
-import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
-import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
-import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
-import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.JournalSpaceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
@@ -24,9 +16,9 @@ import org.agrona.DirectBuffer;
 
 /**
  * A read model of journal retention: consumer positions, the retention floor, and the nodes that are low on disk space.
- * Load it from a state image, then apply the journal from that point. Not thread safe.
+ * Load it from a node's reference data. Not thread safe.
  */
-public final class RetentionView implements JournalHandler, SnapshotMessageHandler, EventListener {
+public final class RetentionView implements SnapshotMessageHandler {
     /** The last event that a consumer has acknowledged. */
     public record Point(long sequence, long position) {}
 
@@ -36,7 +28,6 @@ public final class RetentionView implements JournalHandler, SnapshotMessageHandl
     private final RetentionStateDecoder retentionState = new RetentionStateDecoder();
     private final ConsumerStateDecoder consumerState = new ConsumerStateDecoder();
     private final JournalSpaceStateDecoder spaceState = new JournalSpaceStateDecoder();
-    private final EventReader reader = new EventReader();
     private Point floor = new Point(0, 0);
     private Point end = new Point(0, 0);
     private long marginNs = ProtocolLimits.DEFAULT_RETENTION_MARGIN_NS;
@@ -60,7 +51,7 @@ public final class RetentionView implements JournalHandler, SnapshotMessageHandl
         return floor;
     }
 
-    /** The point up to which this view has read the journal. */
+    /** The end of the journal when the reference data was read. */
     public Point end() {
         return end;
     }
@@ -104,63 +95,13 @@ public final class RetentionView implements JournalHandler, SnapshotMessageHandl
             }
             case JournalSpaceStateDecoder.TEMPLATE_ID -> {
                 spaceState.wrap(buffer, offset, blockLength, version);
-                space(spaceState.memberId(), spaceState.state());
+                if (spaceState.state() == SpaceState.SCARCE) {
+                    scarce.add((int) spaceState.memberId());
+                }
             }
             default -> {
                 // Other messages do not affect retention.
             }
-        }
-    }
-
-    @Override
-    public void onEvent(
-            final long sequence,
-            final long time,
-            final int templateId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int blockLength,
-            final int version) {
-        reader.read(templateId, buffer, offset, blockLength, version, this);
-    }
-
-    @Override
-    public void onConsumerChanged(final ConsumerChangedDecoder consumerChanged) {
-        final String name = consumerChanged.consumer();
-        if (consumerChanged.enabled() == BooleanType.TRUE) {
-            consumers.put(name, new Point(consumerChanged.sequence(), consumerChanged.position()));
-        } else {
-            consumers.remove(name);
-        }
-    }
-
-    @Override
-    public void onJournalAcknowledged(final JournalAcknowledgedDecoder acknowledged) {
-        consumers.put(acknowledged.consumer(), new Point(acknowledged.sequence(), acknowledged.position()));
-        floor = new Point(acknowledged.floorSequence(), acknowledged.floorPosition());
-    }
-
-    @Override
-    public void onJournalSpaceChanged(final JournalSpaceChangedDecoder spaceChanged) {
-        space(spaceChanged.memberId(), spaceChanged.state());
-    }
-
-    @Override
-    public void onRetentionChanged(final RetentionChangedDecoder retentionChanged) {
-        marginNs = retentionChanged.marginNs();
-        scarceMembers = retentionChanged.scarceMembers();
-    }
-
-    @Override
-    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
-        end = new Point(lastSequence, position);
-    }
-
-    private void space(final int memberId, final SpaceState state) {
-        if (state == SpaceState.SCARCE) {
-            scarce.add(memberId);
-        } else {
-            scarce.remove(memberId);
         }
     }
 }

@@ -83,7 +83,6 @@ final class AccountActions {
 
     @Command(
             name = "set-account",
-            aliases = "limits",
             description = "Changes an account's status, fee tier and limits. Options that you leave out keep "
                     + "their value.")
     static final class SetAccount extends AdminAction {

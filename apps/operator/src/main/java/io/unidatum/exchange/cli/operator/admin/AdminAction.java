@@ -60,8 +60,7 @@ abstract class AdminAction extends ClusterCommand {
                 sendsCommands() ? OperatorClient.connect(data, operator, cluster, network) : null) {
             final LongSupplier sequence =
                     () -> client == null ? 0 : client.status().lastSequence();
-            state = new StateSource(
-                    cluster.members(), network.ownHost(), () -> operator.optionalKey(data), sequence, null);
+            state = new StateSource(cluster.members(), network.ownHost(), () -> operator.optionalKey(data), sequence);
             run(client);
         }
         out().flush();
@@ -175,20 +174,6 @@ abstract class AdminAction extends ClusterCommand {
     /** Looks up an instrument by id or symbol. */
     final InstrumentView instrument(final ExchangeView view, final String text) {
         return Names.instrument(view, text);
-    }
-
-    /**
-     * Refuses a feature that the cluster has not switched on. An older node might ignore the fields that it does not
-     * know, and execute the rest of the command.
-     *
-     * @param feature the subject of the error's sentence, such as {@code delisting}.
-     */
-    static void requireVersion(final ExchangeView view, final int version, final String feature) {
-        if (view.encodingVersion() < version) {
-            throw new UserError(feature + " needs encoding version " + version + ", and the cluster has "
-                    + view.encodingVersion() + ": once every process is upgraded, run 'exchange admin encoding-version "
-                    + version + "'");
-        }
     }
 
     /** Parses a decimal amount, price or quantity into base units. */

@@ -24,7 +24,6 @@ final class AdminRequests {
         return commands -> putDefinition(commands.createInstrument(), terms);
     }
 
-    /** Builds the long form, whose further fields are ignored below encoding version 12. */
     static AdminRequest createInstrument(
             final InstrumentDefinition terms, final long minNotional, final Opening opening) {
         return commands -> putDefinition(commands.createInstrumentWithListing(), terms)

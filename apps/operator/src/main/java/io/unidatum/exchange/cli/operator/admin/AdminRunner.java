@@ -5,11 +5,9 @@ import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.bank.statement.BankFile;
 import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.state.LiveView;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.client.ClusterClientStatus;
-import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -22,13 +20,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
-import org.agrona.CloseHelper;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,7 +56,6 @@ public final class AdminRunner implements AutoCloseable {
     private final List<ActionForm> forms;
     private final ChecksAction checks;
     private final OperatorClient client;
-    private final LiveView view;
     private final StateSource state;
     private volatile ImportProgress importProgress = ImportProgress.IDLE;
 
@@ -76,11 +70,7 @@ public final class AdminRunner implements AutoCloseable {
         checks = (ChecksAction)
                 parse(words("checks", Map.of()), new StringWriter()).userObject();
         client = OperatorClient.open(key, members, ownHost);
-        view = new LiveView(new JournalAccess(members, client.aeronDirectoryName(), ownHost));
-        state = new StateSource(
-                members, ownHost, () -> Optional.of(key), () -> client.status().lastSequence(), view);
-        // Release the view before sending, so that other threads are not blocked while the command is in flight.
-        client.beforeSending(view::release);
+        state = StateSource.forPage(members, key, () -> client.status().lastSequence());
     }
 
     /**
@@ -137,8 +127,6 @@ public final class AdminRunner implements AutoCloseable {
                     effect,
                     dryRun.command() == null ? action.movement() : movement(dryRun),
                     review(action));
-        } finally {
-            view.release();
         }
         final String shown = out.toString().strip();
         return new Plan(toShellCommand(words), shown, shown, null, review(action));
@@ -167,11 +155,7 @@ public final class AdminRunner implements AutoCloseable {
     public String perform(final String name, final Map<String, String> values, final String by, final String second) {
         final StringWriter out = new StringWriter();
         final CommandSpec spec = parse(words(name, values), out);
-        try {
-            prepare(spec, values).onBehalfOf(by, second).run(client);
-        } finally {
-            view.release();
-        }
+        prepare(spec, values).onBehalfOf(by, second).run(client);
         return out.toString().strip();
     }
 
@@ -189,17 +173,9 @@ public final class AdminRunner implements AutoCloseable {
         return (AdminAction) parse(words(name, values), new StringWriter()).userObject();
     }
 
-    /**
-     * Applies a function to the current state of the exchange. It must not keep or return the views that it reads.
-     *
-     * @throws UserError if the state is unavailable.
-     */
-    public <T> T read(final Function<StateSource, T> reader) {
-        try {
-            return reader.apply(state);
-        } finally {
-            view.release();
-        }
+    /** Returns the source of the exchange's current state. */
+    public StateSource state() {
+        return state;
     }
 
     /** Returns a PostgreSQL data source configured from this process's settings. */
@@ -322,6 +298,6 @@ public final class AdminRunner implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(view, client);
+        client.close();
     }
 }

@@ -86,8 +86,7 @@ final class AdoptionRun {
             AdminAction.apply(client, AdminRequests.raiseIds(last));
             return true;
         } catch (final UserError ex) {
-            out.println("New orders, trades and withdrawals may reuse lost ids: " + ex.getMessage()
-                    + ". Run 'exchange admin encoding-version 4', then adopt again");
+            out.println("New orders, trades and withdrawals may reuse lost ids: " + ex.getMessage() + ". Adopt again");
             return false;
         }
     }

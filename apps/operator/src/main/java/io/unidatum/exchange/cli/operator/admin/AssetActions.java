@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Parameters;
 
 /** Actions that create and describe assets. */
 final class AssetActions {
-    private static final String FEATURE = "a display name, decimals or a scale";
 
     private AssetActions() {}
 
@@ -57,16 +55,12 @@ final class AssetActions {
             final AssetFormat description = options.appliedTo(AssetFormat.DEFAULT, name);
             applyAndReport(
                     client,
-                    request(view, description),
+                    request(description),
                     "Asset " + name + " is created: number " + assetId + ", " + description.describe(name),
                     notes(AssetFormat.DEFAULT, description));
         }
 
-        private AdminRequest request(final ExchangeView view, final AssetFormat description) {
-            if (description.equals(AssetFormat.DEFAULT)) {
-                return AdminRequests.createAsset(assetId, name);
-            }
-            requireVersion(view, EncodingVersions.LIFECYCLES, FEATURE);
+        private AdminRequest request(final AssetFormat description) {
             return commands -> commands.createAssetWithDescription()
                     .assetId(assetId)
                     .name(name)
@@ -107,7 +101,6 @@ final class AssetActions {
         @Override
         void run(final OperatorClient client) {
             final ExchangeView view = view();
-            requireVersion(view, EncodingVersions.LIFECYCLES, FEATURE);
             final AssetView asset = asset(view, assetName);
             final AssetFormat before = AssetFormat.of(asset);
             final AssetFormat after = options.appliedTo(before, asset.name());

@@ -187,12 +187,9 @@ public final class Bootstrap {
     }
 
     private Set<String> knownKeys(final OperatorClient client) {
-        final StateSource state = new StateSource(
-                members,
-                egressHost,
-                () -> Optional.of(operator),
-                () -> client.status().lastSequence(),
-                null);
+        final StateSource state =
+                new StateSource(members, egressHost, () -> Optional.of(operator), () -> client.status()
+                        .lastSequence());
         return state.reference().principals().stream()
                 .map(PrincipalView::publicKeyHex)
                 .collect(Collectors.toSet());

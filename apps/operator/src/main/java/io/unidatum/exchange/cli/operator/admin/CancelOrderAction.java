@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import java.util.Locale;
@@ -22,10 +21,6 @@ final class CancelOrderAction extends AdminAction {
     void run(final OperatorClient client) {
         final ExchangeView view =
                 state().read(StateQuery.of(Scope.OWNER_OF_ORDER, orderId)).view();
-        if (view.encodingVersion() < EncodingVersions.LASTING_STOPS) {
-            throw new UserError("this needs encoding version " + EncodingVersions.LASTING_STOPS
-                    + ": see 'exchange admin encoding-version'");
-        }
         final OrderView order = view.order(orderId);
         if (order == null || !order.isOpen()) {
             throw new UserError("there is no open order " + orderId + ": see 'exchange admin show orders'");

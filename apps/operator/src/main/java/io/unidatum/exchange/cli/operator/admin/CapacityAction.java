@@ -11,7 +11,6 @@ import io.unidatum.exchange.cli.settings.PublicTlsSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.node.service.CapacityFacts;
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -60,10 +59,6 @@ final class CapacityAction extends AdminAction implements UsesRunningSettings {
     void run(final OperatorClient client) {
         final ClusterCapacity present = ClusterCapacity.read(cluster.members(), 0);
         final CapacityFacts before = present.facts();
-        if (sendsCommands() && !present.supportsLimits()) {
-            throw new UserError("this exchange cannot have limits yet: first run 'exchange admin encoding-version "
-                    + EncodingVersions.CAPACITY + "'");
-        }
         final Capacity changes = limits.changes(present);
         final CapacityFacts after = before.withLimits(Capacity.of(
                 resource -> changes.get(resource) == 0 ? before.limits().get(resource) : changes.get(resource)));

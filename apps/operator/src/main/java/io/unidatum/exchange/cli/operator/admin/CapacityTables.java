@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.node.service.CapacityFacts;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import java.io.PrintWriter;
 import java.util.List;
@@ -35,7 +34,7 @@ final class CapacityTables {
         if (!facts.isLimited()) {
             out.println();
             out.println("No limits are set, so NEEDED_MB covers only the present usage. To set them, run "
-                    + "'exchange admin encoding-version " + EncodingVersions.CAPACITY + "'.");
+                    + "'exchange admin capacity --profile small', or 'server'.");
         }
         out.flush();
     }

@@ -2,8 +2,6 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
-import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -11,7 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import javax.sql.DataSource;
 
 /** Reads and updates the screening decisions on customers, deposits and withdrawals in PostgreSQL. */
@@ -70,11 +67,6 @@ record CheckRecords(DataSource database) {
             checks.addAll(Sql.list(connection, DEPOSITS, CheckRecords::read));
             return checks;
         }
-    }
-
-    /** Returns the assets that must not be paid. A database that an earlier release still writes has no such view. */
-    static Set<String> pausedAssets(final Connection connection) throws SQLException {
-        return new RestoredLedger(connection).isMigrated() ? WithdrawalPauses.assets(connection) : Set.of();
     }
 
     /** Names a pending item. A payment is named with its amount, asset and account. */

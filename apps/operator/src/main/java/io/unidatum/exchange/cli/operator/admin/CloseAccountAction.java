@@ -6,7 +6,6 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import java.sql.SQLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +32,6 @@ final class CloseAccountAction extends PeopleActions.PeopleAction implements Use
 
     @Override
     void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
-        requireVersion(view(), EncodingVersions.LIFECYCLES, "closing an account");
         if (requests.hasOwner(account)) {
             throw new UserError(
                     "a registered customer owns account " + account + ": use 'exchange admin people close'");

@@ -6,7 +6,6 @@ import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.node.service.CapacityFacts;
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.List;
 import java.util.Optional;
@@ -54,13 +53,6 @@ record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
         final Capacity limits = before.profile().limitsFor(before.facts.usage());
         final CommandResult result = AdminAction.apply(client, AdminRequests.setCapacity(limits, "default limits"));
         return Optional.of(read(members, result.lastSequence()));
-    }
-
-    /** Whether the encoding version that introduces limits is switched on. */
-    boolean supportsLimits() {
-        return nodes.stream()
-                .map(node -> node.health().encodingVersion())
-                .anyMatch(version -> version != null && version >= EncodingVersions.CAPACITY);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.AssetView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -61,7 +60,6 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
 
     @Override
     void run(final OperatorClient client) {
-        requireVersion(view(), EncodingVersions.LIFECYCLES, "collecting fees");
         final AssetView target = asset(view(), asset);
         final String reference = reference();
         final String recordedReason = reason(reason);

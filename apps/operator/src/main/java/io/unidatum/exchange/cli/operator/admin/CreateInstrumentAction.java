@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.runtime.settings.Rates;
 import io.unidatum.exchange.sbe.order.CreateInstrumentEncoder;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "create-instrument",
-        aliases = "instrument",
         description = "Creates an instrument, which opens at once unless it is announced. Repeating it has no effect.",
         footer = {
             "",
@@ -137,11 +135,6 @@ final class CreateInstrumentAction extends AdminAction {
                 terms.lot(),
                 terms.maxQuantity(),
                 protectionBand);
-        if (opening.equals(Opening.AT_ONCE) && terms.minNotional() == ProtocolLimits.MIN_NOTIONAL) {
-            return AdminRequests.createInstrument(definition);
-        }
-        requireVersion(
-                view, EncodingVersions.LIFECYCLES, "an announcement, an opening auction or a minimum order value");
         return AdminRequests.createInstrument(definition, terms.minNotional(), opening);
     }
 

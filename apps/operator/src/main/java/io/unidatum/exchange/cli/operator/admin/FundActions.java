@@ -10,7 +10,6 @@ import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.ledger.cluster.TransactionCredits;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReadableTexts;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.sql.Connection;
@@ -60,7 +59,7 @@ final class FundActions {
             final List<String> warnings = warningsAbout(state(), account);
             if (payment.transaction() != null) {
                 requireNewTransaction(payment, target);
-            } else if (view().encodingVersion() >= EncodingVersions.LIFECYCLES) {
+            } else {
                 checkReference(payment, target, units).ifPresent(warnings::add);
             }
             propose(client, withNotes("Credit account " + account + " with " + what, warnings));
@@ -160,12 +159,6 @@ final class FundActions {
             final String what = Echo.amount(units, target) + (id == null ? "" : ", reference \"" + id + "\"");
             final String done = "Account " + account + " is adjusted by " + what;
             propose(client, withNotes("Adjust account " + account + " by " + what, warnings));
-            if (id == null && view().encodingVersion() < EncodingVersions.LIFECYCLES) {
-                applyAndReport(
-                        client, AdminRequests.adjust(account, target.assetId(), units, reason(reason)), done, warnings);
-                return;
-            }
-            requireVersion(view(), EncodingVersions.LIFECYCLES, "an adjustment's id");
             final String reference =
                     id == null ? "" : FieldText.utf8("an id", id, ReadableTexts.MAX_PAYMENT_TEXT_LENGTH);
             if (id != null && reference.isBlank()) {

@@ -4,10 +4,7 @@ import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.order.AdjustBalanceEncoder;
 import io.unidatum.exchange.sbe.order.DepositEncoder;
 
-/**
- * Builds the deposits and adjustments that have a reference. Before encoding version 12, nodes execute them without
- * their texts, and an adjustment without its id. Stateless; amounts are in units of 10<sup>-8</sup>.
- */
+/** Builds the deposits and adjustments that have a reference. Stateless; amounts are in units of 10<sup>-8</sup>. */
 final class FundRequests {
     private FundRequests() {}
 

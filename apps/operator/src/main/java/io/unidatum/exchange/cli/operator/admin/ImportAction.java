@@ -11,7 +11,6 @@ import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReadableTexts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +107,6 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     @Override
     void run(final OperatorClient client) {
         final ExchangeView view = view();
-        requireVersion(view, EncodingVersions.LIFECYCLES, "an import");
         final AssetView found = asset(view, asset);
         final Asset target = new Asset(found.assetId(), found.name(), found.decimals());
         try (Connection connection =

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import java.util.ArrayList;
@@ -41,7 +40,6 @@ final class InstrumentTermsAction extends AdminAction {
                     "give a new tick, lot or minimum order value: see 'exchange admin instrument-terms -h'");
         }
         final ExchangeView view = view();
-        requireVersion(view, EncodingVersions.LIFECYCLES, "changing an instrument's terms");
         final InstrumentView market = instrument(view, symbol);
         final MarketTerms before = MarketTerms.of(view, market);
         final MarketTerms after = options.appliedTo(before);

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Plural;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -29,7 +28,6 @@ final class ListingActions {
         @Override
         final void run(final OperatorClient client) {
             final ExchangeView view = view();
-            requireVersion(view, EncodingVersions.LIFECYCLES, spec.name());
             run(client, view, instrument(view, symbol), reason(reason));
         }
     }

@@ -26,7 +26,7 @@ abstract class ListingCommand extends ClusterCommand {
     /** Also runs {@code ending} after the last page, which can print the rows that belong at the end. */
     final void print(final StateQuery query, final Consumer<StatePage> printer, final Runnable ending) {
         final StateSource state =
-                new StateSource(cluster.members(), network.ownHost(), () -> operator.optionalKey(data), () -> 0, null);
+                new StateSource(cluster.members(), network.ownHost(), () -> operator.optionalKey(data), () -> 0);
         long sequence = 0;
         for (final StatePage page : state.pages(query)) {
             if (query.selectsAccounts()

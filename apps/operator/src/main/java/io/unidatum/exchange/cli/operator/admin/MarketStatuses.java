@@ -1,12 +1,9 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.StateSource;
-import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.client.view.ReferenceDataFilter;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
@@ -22,21 +19,16 @@ import org.agrona.DirectBuffer;
  * The statuses of all instruments, and the statuses that they get back when a halt of all instruments ends. Only a
  * node's reference data has the latter, so they are not part of a view.
  */
-final class MarketStatuses implements JournalHandler, SnapshotMessageHandler {
+final class MarketStatuses implements SnapshotMessageHandler {
     private static final int MAX_NAMED = 20;
 
-    private final ReferenceDataFilter reference = new ReferenceDataFilter();
+    private final ExchangeView reference = new ExchangeView(0);
     private final Map<Integer, InstrumentStatus> remembered = new HashMap<>();
 
     private MarketStatuses() {}
 
     static MarketStatuses read(final StateSource state) {
         return state.reference(MarketStatuses::new);
-    }
-
-    /** Returns whether the end of a halt of all instruments restores their statuses, instead of opening them. */
-    boolean areRestored() {
-        return reference.view().encodingVersion() >= EncodingVersions.LIFECYCLES;
     }
 
     /** Names the instruments that have another status; empty if there are none. */
@@ -59,7 +51,7 @@ final class MarketStatuses implements JournalHandler, SnapshotMessageHandler {
 
     private String exceptions(
             final InstrumentStatus expected, final Function<InstrumentView, InstrumentStatus> statusOf) {
-        final List<String> names = reference.view().instruments().stream()
+        final List<String> names = reference.instruments().stream()
                 .filter(market -> market.listing() != ListingState.LISTED || statusOf.apply(market) != expected)
                 .sorted(Comparator.comparing(InstrumentView::isDelisted))
                 .map(market -> market.symbol() + " (" + word(market, statusOf.apply(market)) + ")")
@@ -89,30 +81,5 @@ final class MarketStatuses implements JournalHandler, SnapshotMessageHandler {
                 remembered.put((int) market.instrumentId(), market.statusAfterHalt());
             }
         }
-    }
-
-    @Override
-    public void onEvent(
-            final long sequence,
-            final long time,
-            final int templateId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int blockLength,
-            final int version) {
-        reference.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
-        if (areRestored()) {
-            throw new UserError("the nodes decline queries, and the journal does not show what a halt remembers");
-        }
-    }
-
-    @Override
-    public void onCommandEnd(final long lastSequence) {
-        reference.onCommandEnd(lastSequence);
-    }
-
-    @Override
-    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
-        reference.onFrameEnd(lastSequence, position, chainHash);
     }
 }

@@ -57,17 +57,14 @@ final class Names {
         return text.toUpperCase(Locale.ROOT).replace('-', '/');
     }
 
-    /** Checks the name of a new asset. Clusters below encoding version 12 would accept a number. */
+    /** Checks the name of a new asset. The cluster does too, but a dry run does not reach it. */
     static void checkNewAsset(final String name) {
         if (name.matches("[0-9]+")) {
             throw new UserError(name + " could be taken for an asset's number: a name needs at least one letter");
         }
     }
 
-    /**
-     * Checks the symbol of a new instrument. Clusters below encoding version 12 would accept a collision, which would
-     * rename the existing instrument for its traders.
-     */
+    /** Checks the symbol of a new instrument. Unlike the cluster's reject, the error names the instrument in the way. */
     static void checkNewSymbol(final ExchangeView view, final String symbol) {
         final String joined = symbol.replace("/", "");
         final String problem = "FIX and the Binance-compatible API would write " + symbol + " as " + joined;

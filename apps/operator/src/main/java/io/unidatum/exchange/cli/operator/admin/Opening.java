@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.operator.admin;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
@@ -51,7 +50,6 @@ record Opening(ListingState listing, long time, long auctionNs) {
     /** Warns if this opening is meant to be immediate, but a halt of all instruments will hold it up. */
     List<String> warnings(final ExchangeView view, final StateSource state) {
         final boolean mayWait = listing == ListingState.LISTED
-                && view.encodingVersion() >= EncodingVersions.LIFECYCLES
                 && view.instruments().stream()
                         .anyMatch(market ->
                                 market.listing() == ListingState.LISTED && market.status() == InstrumentStatus.HALTED);

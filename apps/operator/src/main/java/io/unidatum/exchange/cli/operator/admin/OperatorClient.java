@@ -54,7 +54,6 @@ class OperatorClient implements AutoCloseable {
     private final SecureRandom random = new SecureRandom();
     private final ClientDriver driver;
     private final ClusterClient client;
-    private Runnable beforeSending = () -> {};
 
     OperatorClient(final ClientDriver driver, final ClusterClient client) {
         this.driver = driver;
@@ -112,17 +111,6 @@ class OperatorClient implements AutoCloseable {
         return new OperatorClient(driver, client);
     }
 
-    /** Sets a task that runs on the calling thread after each command is encoded and before it is sent. */
-    final OperatorClient beforeSending(final Runnable task) {
-        beforeSending = task;
-        return this;
-    }
-
-    /** The folder of the media driver that the client uses. */
-    String aeronDirectoryName() {
-        return driver.aeronDirectoryName();
-    }
-
     ClusterClientStatus status() {
         return client.status();
     }
@@ -151,7 +139,6 @@ class OperatorClient implements AutoCloseable {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
         final int length = request.encode(buffer, random.nextLong(), random.nextLong(), validUntil);
-        beforeSending.run();
         final boolean isBulk = BULK_COMMANDS.contains(
                 new MessageHeaderDecoder().wrap(buffer, 0).templateId());
         return client.send(buffer, 0, length, isBulk && status().connected() ? BULK_TIMEOUT_NS : TIMEOUT_NS);

@@ -72,8 +72,7 @@ final class Rejects {
                         "tick and lot can change while an instrument has at most " + ProtocolLimits.MAX_ORDERS_CONVERTED
                                 + " open orders: cancel some first with 'exchange admin mass-cancel'";
                     case INVALID_RATE ->
-                        "a rate is 0 to 100000 parts per million, which is 10 %; from encoding version 8 on, a maker's "
-                                + "can be down to -100000";
+                        "a rate is 0 to 100000 parts per million, which is 10 %; a maker's can be down to -100000";
                     case UNKNOWN_SUB_ACCOUNT ->
                         "the firm has no such sub-account: see 'exchange admin show sub-accounts'";
                     case MASTER_ACCOUNT_ONLY -> "this is a sub-account: use its firm's master account";

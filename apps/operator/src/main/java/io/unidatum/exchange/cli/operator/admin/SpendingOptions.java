@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.SpendingView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import java.util.List;
@@ -34,9 +33,6 @@ final class SpendingOptions {
         if (spendFreely && !spend.isEmpty() || spend.size() > SpendingLimit.MAX_PER_KEY) {
             throw new UserError(
                     "give either --spend-freely, or --spend for at most " + SpendingLimit.MAX_PER_KEY + " assets");
-        }
-        if (!isEmpty()) {
-            AdminAction.requireVersion(view, EncodingVersions.LISTS_AND_LIMITS, "a spending limit");
         }
         if (spendFreely) {
             return List.of(new Change(

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -105,7 +104,6 @@ final class StatusActions {
 
     @Command(
             name = "instrument-rules",
-            aliases = "rules",
             description = "Changes an instrument's rules. Options that you leave out keep their value; open "
                     + "orders stay.",
             footer = {
@@ -287,10 +285,6 @@ final class StatusActions {
             } catch (final UserError ex) {
                 return unreadable(ex);
             }
-            if (!statuses.areRestored()) {
-                return Echo.warning("below encoding version " + EncodingVersions.LIFECYCLES
-                        + ", the end of this halt opens every instrument, including those that were halted before");
-            }
             final String closed = statuses.closedAfterHalt();
             return closed.isEmpty()
                     ? "When the halt ends, every instrument opens again"
@@ -321,9 +315,6 @@ final class StatusActions {
         /** The state names them only for the end of a halt of all. Otherwise they are known after the command. */
         private String expectedExceptions(final InstrumentStatus status) {
             final MarketStatuses statuses = MarketStatuses.read(state());
-            if (!statuses.areRestored()) {
-                return "";
-            }
             return except(
                     status == InstrumentStatus.OPEN && statuses.isHaltingAll()
                             ? statuses.closedAfterHalt()

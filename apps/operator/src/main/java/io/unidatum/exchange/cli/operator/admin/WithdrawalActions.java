@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
+import io.unidatum.exchange.ledger.held.WithdrawalPauses;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
@@ -148,7 +149,7 @@ final class WithdrawalActions {
             final PrintWriter err = spec.commandLine().getErr();
             try (Connection connection =
                     postgres.connections(data, "exchange-withdrawals").getConnection()) {
-                final Set<String> paused = new TreeSet<>(CheckRecords.pausedAssets(connection));
+                final Set<String> paused = new TreeSet<>(WithdrawalPauses.assets(connection));
                 if (!paused.isEmpty()) {
                     err.println(
                             Echo.warning("do not pay these assets, which are paused: " + String.join(", ", paused)));

@@ -24,7 +24,6 @@ final class WithdrawalRequests {
                 .reason(reason);
     }
 
-    /** Before encoding version 12, nodes ignore the readable reference. */
     static AdminRequest complete(final WithdrawalView withdrawal, final PaymentId payment, final long networkFee) {
         return commands -> {
             final EndWithdrawalEncoder command =

@@ -6,9 +6,9 @@ import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
+import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import java.lang.ref.SoftReference;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -16,20 +16,15 @@ import org.agrona.DirectBuffer;
  * the class holds a spare block of memory through a soft reference, which the JVM clears before it runs out of memory.
  * Not thread safe.
  */
-final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> implements FollowedState, JournalHandler {
+final class GuardedView implements FollowedState, JournalHandler {
     private static final int RESERVE_BYTES = 16 * 1024 * 1024;
 
-    private final Supplier<T> emptyView;
     private SoftReference<byte[]> reserve;
-    private T view;
+    private ExchangeView view;
     private long sequence;
     private boolean isBetweenCommands;
 
-    GuardedView(final Supplier<T> emptyView) {
-        this.emptyView = emptyView;
-    }
-
-    T view() {
+    ExchangeView view() {
         return view;
     }
 
@@ -40,11 +35,11 @@ final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> imple
 
     @Override
     public SnapshotMessageHandler reset() {
-        view = emptyView.get();
+        view = emptyView();
         reserve = new SoftReference<>(new byte[RESERVE_BYTES]);
         return (templateId, buffer, offset, blockLength, version) -> {
             if (templateId == SnapshotHeaderDecoder.TEMPLATE_ID) {
-                view = emptyView.get();
+                view = emptyView();
             }
             requireHeap();
             view.onSnapshotMessage(templateId, buffer, offset, blockLength, version);
@@ -94,6 +89,11 @@ final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> imple
         sequence = lastSequence;
     }
 
+    /** Creates a view that does not spend memory on closed orders and fills. */
+    private static ExchangeView emptyView() {
+        return new ExchangeView(0);
+    }
+
     private void requireHeap() {
         if (reserve.get() != null) {
             return;
@@ -107,7 +107,7 @@ final class GuardedView<T extends JournalHandler & SnapshotMessageHandler> imple
         }
         view = null;
         throw new UserError("the whole state does not fit into this process's heap. With an operator's key"
-                + " (OPERATOR_KEY_FILE) and upgraded nodes, only the required part is read. Otherwise, set"
+                + " (OPERATOR_KEY_FILE), only the required part is read. Otherwise, set"
                 + " EXCHANGE_JAVA_OPTS=-Xmx to the size of a gateway's heap");
     }
 }

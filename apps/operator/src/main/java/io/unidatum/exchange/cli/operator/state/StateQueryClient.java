@@ -38,7 +38,7 @@ final class StateQueryClient {
     /**
      * Requests one page.
      *
-     * @return the page, or empty if the member serves no state queries, or requires a key that is not available.
+     * @return the page, or empty if the query needs an operator's key, and this client has none.
      * @throws IOException if the request failed, but may succeed later.
      */
     Optional<StateExtract> query(final MemberEndpoints node, final StateQuery query, final long minSequence)
@@ -56,7 +56,7 @@ final class StateQueryClient {
         }
         return switch (response.statusCode()) {
             case HttpURLConnection.HTTP_OK -> Optional.of(MAPPER.readValue(response.body(), StateExtract.class));
-            case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_FORBIDDEN -> Optional.empty();
+            case HttpURLConnection.HTTP_FORBIDDEN -> Optional.empty();
             default ->
                 throw new IOException(
                         MAPPER.readTree(response.body()).at("/error/message").asText("HTTP " + response.statusCode()));

@@ -1,11 +1,9 @@
 package io.unidatum.exchange.cli.operator.state;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
-import io.unidatum.exchange.client.view.ReferenceDataFilter;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.StateExtract;
@@ -27,8 +25,8 @@ import java.util.function.Supplier;
  * Reads parts of the exchange's current state from the memory of a node. The cost follows the size of the result, not
  * that of the exchange or its journal, and neither gateways, PostgreSQL nor a quorum are needed.
  *
- * <p>No node serves accounts without an operator's key. If the nodes decline a query, the state is rebuilt from the
- * snapshot and journal in their archives. Thread safe.
+ * <p>No node serves accounts without an operator's key. A command without one rebuilds them from the snapshot and
+ * journal in the nodes' archives. Thread safe.
  */
 public final class StateSource {
     /**
@@ -37,33 +35,47 @@ public final class StateSource {
      */
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
 
     private final List<MemberEndpoints> members;
     private final StateQueryClient client;
     private final LongSupplier sessionSequence;
+    private final Duration timeout;
+
+    /** Null for the operators' page, which reads too often to rebuild the state each time. */
     private final ViewLoader archives;
-    private final LiveView liveView;
 
     /**
-     * Creates a source.
+     * Creates the source of a command.
      *
      * @param key supplies the operator's key, if there is one.
      * @param sessionSequence supplies the sequence of the caller's last change, which every result must include.
-     * @param liveView the view that a long-running process uses if the nodes serve no queries. The caller must release
-     *     it after each use of this source. If it is null, the archives are read on demand.
      */
     public StateSource(
             final List<MemberEndpoints> members,
             final String replayHost,
             final Supplier<Optional<Ed25519Key>> key,
+            final LongSupplier sessionSequence) {
+        this(members, key, sessionSequence, COMMAND_TIMEOUT, new ViewLoader(members, replayHost));
+    }
+
+    private StateSource(
+            final List<MemberEndpoints> members,
+            final Supplier<Optional<Ed25519Key>> key,
             final LongSupplier sessionSequence,
-            final LiveView liveView) {
+            final Duration timeout,
+            final ViewLoader archives) {
         this.members = members;
         this.client = new StateQueryClient(key);
         this.sessionSequence = sessionSequence;
-        this.archives = new ViewLoader(members, replayHost);
-        this.liveView = liveView;
+        this.timeout = timeout;
+        this.archives = archives;
+    }
+
+    /** Creates the source of the operators' page, which gives up sooner and never reads the archives. */
+    public static StateSource forPage(
+            final List<MemberEndpoints> members, final Ed25519Key key, final LongSupplier sessionSequence) {
+        return new StateSource(members, () -> Optional.of(key), sessionSequence, PAGE_TIMEOUT, null);
     }
 
     /** Returns a view of the reference data: assets, instruments, fees, principals and withdrawal rules. */
@@ -72,14 +84,10 @@ public final class StateSource {
     }
 
     /** Loads the reference data into a new view of another type, which must ignore all other messages. */
-    public <T extends JournalHandler & SnapshotMessageHandler> T reference(final Supplier<T> emptyView) {
-        final NodeRotation nodes = findNodes();
-        final Optional<StateExtract> extract = nodes.query(StateQuery.REFERENCE_DATA);
-        if (extract.isEmpty()) {
-            return archives.load(emptyView, nodes.minSequence());
-        }
+    public <T extends SnapshotMessageHandler> T reference(final Supplier<T> emptyView) {
         final T view = emptyView.get();
-        StatePage.decode(extract.get(), view);
+        // Reference data needs no key, so no node declines it.
+        StatePage.decode(findNodes().query(StateQuery.REFERENCE_DATA).orElseThrow(), view);
         return view;
     }
 
@@ -115,16 +123,7 @@ public final class StateSource {
         final Set<MemberEndpoints> nodes = new LinkedHashSet<>(survey.nodes());
         nodes.addAll(members);
         final long minSequence = Math.max(survey.lastSequence(), sessionSequence.getAsLong());
-        return new NodeRotation(client, nodes, minSequence, liveView == null ? COMMAND_TIMEOUT : CONSOLE_TIMEOUT);
-    }
-
-    private ExchangeView rebuild(final StateQuery query, final long minSequence) {
-        if (liveView != null) {
-            return liveView.hold(minSequence);
-        }
-        return query.selectsAccounts()
-                ? archives.load(ViewLoader::viewWithoutHistory, minSequence)
-                : archives.load(ReferenceDataFilter::new, minSequence).view();
+        return new NodeRotation(client, nodes, minSequence, timeout);
     }
 
     private final class Pages implements Iterator<StatePage> {
@@ -150,10 +149,13 @@ public final class StateSource {
             final Optional<StateExtract> extract = nodes.query(query.startingAt(cursor));
             cursor = extract.map(StateExtract::next).orElse(null);
             if (extract.isEmpty()) {
+                if (archives == null) {
+                    throw new UserError("the nodes do not accept the key in OPERATOR_KEY_FILE as an operator's");
+                }
                 if (!isFirst) {
                     throw new UserError("the list is incomplete: the nodes no longer accept the operator's key");
                 }
-                return StatePage.of(rebuild(query, nodes.minSequence()), query);
+                return StatePage.of(archives.load(nodes.minSequence()), query);
             }
             final StatePage page = StatePage.of(extract.get());
             if (isFirst) {

@@ -9,7 +9,6 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
-import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.journal.StallTimer;
 import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -37,11 +36,6 @@ public final class ViewLoader {
         this.replayHost = replayHost;
     }
 
-    /** Creates an empty view that does not spend memory on closed orders and fills. */
-    static ExchangeView viewWithoutHistory() {
-        return new ExchangeView(0);
-    }
-
     /**
      * Replays the journal after the given sequence, at least up to the target sequence.
      *
@@ -60,8 +54,8 @@ public final class ViewLoader {
      *
      * @throws UserError if the archives cannot be read, or the view does not fit into the heap.
      */
-    <T extends JournalHandler & SnapshotMessageHandler> T load(final Supplier<T> emptyView, final long target) {
-        final GuardedView<T> state = new GuardedView<>(emptyView);
+    ExchangeView load(final long target) {
+        final GuardedView state = new GuardedView();
         try (ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
                 StateFollower follower = new StateFollower(access(driver), 1, FaultPolicy.STOP, state)) {
             follower.doWork();

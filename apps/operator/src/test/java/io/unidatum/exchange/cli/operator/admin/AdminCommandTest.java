@@ -73,11 +73,12 @@ class AdminCommandTest {
     void shouldChangeOnlyTheRulesThatAreGiven() {
         assertThat(admin(0, "instrument-rules", "BTC/USD", "--collar", "5%", "--halt", "5m"))
                 .startsWith("BTC/USD has new rules: collar 5 % (50,000 ppm), halt by the collar for 5m");
-        assertThat(admin(0, "rules", "BTC/USD", "--auction", "1m", "--max-quantity", "12"))
+        assertThat(admin(0, "instrument-rules", "BTC/USD", "--auction", "1m", "--max-quantity", "12"))
                 .startsWith("BTC/USD has new rules");
         assertThat(admin(0, "show", "instruments")).containsPattern("BTC/USD +open .* 12 +50000 +50000 +5m +1m");
-        assertThat(admin(1, "rules", "BTC/USD", "--collar", "1000000")).contains("INVALID_LIMIT");
-        assertThat(admin(1, "rules", "BTC/USD", "--halt", "2d")).contains("INVALID_DURATION");
+        assertThat(admin(1, "instrument-rules", "BTC/USD", "--collar", "1000000"))
+                .contains("INVALID_LIMIT");
+        assertThat(admin(1, "instrument-rules", "BTC/USD", "--halt", "2d")).contains("INVALID_DURATION");
     }
 
     @Test
@@ -322,7 +323,7 @@ class AdminCommandTest {
     void shouldWriteReasonsIntoTheJournal() throws IOException {
         final String account = Long.toString(ACCOUNT + 1);
         admin(0, "status", "ETH/USD", "open", "--reason", "why status");
-        admin(0, "rules", "ETH/USD", "--collar", "0", "--reason", "why rules");
+        admin(0, "instrument-rules", "ETH/USD", "--collar", "0", "--reason", "why rules");
         admin(0, "account-limits", account, "--max-position", "0", "--reason", "why limits");
         admin(0, "kill-switch", account, "--reason", "why kill");
         admin(0, "set-account", account, "--status", "active", "--reason", "why account");

@@ -40,16 +40,14 @@ class CapacityActionTest {
     void shouldSetDefaultsOnceAndRefuseWhatAHeapCannotHold() throws IOException {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1);
                 StatusServer others = StatusServer.launch("127.0.0.1", 0, "market-data", this::health)) {
-            cluster.bootstrap(1, EncodingVersions.LASTING_STOPS);
+            cluster.bootstrap(1, EncodingVersions.MIN_SERVED);
             configure(cluster, others);
             assertThat(exchange(0, "admin capacity")).contains("No limits are set");
             assertThat(exchange(0, "admin capacity --orders 7 --dry-run"))
                     .containsPattern("orders +0 +7 ")
                     .containsPattern("positions +0 +50000 ");
-            assertThat(exchange(1, "admin capacity --orders 7"))
-                    .contains("first run 'exchange admin encoding-version 10'");
 
-            assertThat(exchange(0, "admin encoding-version 10")).containsPattern("orders +0 +200000 ");
+            assertThat(exchange(0, "admin encoding-version 13")).containsPattern("orders +0 +200000 ");
             assertThat(exchange(1, "admin capacity --orders 4000000"))
                     .contains("the limits are unchanged", "market-data needs MARKET_DATA_HEAP_MB=");
             assertThat(exchange(1, "admin capacity --orders 0")).contains("--orders must be from 1 to 4194304");
@@ -58,12 +56,12 @@ class CapacityActionTest {
 
             exchange(0, "admin capacity --orders 4000000 --force");
             exchange(0, "admin capacity --orders 3000000");
-            exchange(0, "admin encoding-version 10");
+            exchange(0, "admin encoding-version 13");
             assertThat(exchange(0, "admin capacity")).containsPattern("orders +0 +3000000 ");
             assertThat(Health.metrics(cluster.members().get(0).status())).contains("resource=\"orders\"} 3000000.0");
 
-            // Like the processes of older builds, the stand-in does not report an encoding version.
-            assertThat(exchange(1, "admin encoding-version 11")).contains("do not know encoding version 11");
+            // The stand-in does not report an encoding version.
+            assertThat(exchange(1, "admin encoding-version 14")).contains("do not know encoding version 14");
 
             exchange(0, "status");
             assertStatusAsksVaultGateAndBackups(others.port());

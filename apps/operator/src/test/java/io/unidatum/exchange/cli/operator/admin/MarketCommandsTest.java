@@ -43,9 +43,9 @@ class MarketCommandsTest {
     private static ExchangeTestCluster cluster;
     private static AdminRunner page;
 
-    /** The node begins below the newest version, where it accepts the ambiguous names that later ones must bear. */
+    /** The node begins at an old version, where it accepts the ambiguous names that later ones must bear. */
     @BeforeAll
-    static void shouldRefuseOnlyTheNewFormsBeforeTheUpgrade() throws IOException {
+    static void launchWithAmbiguousNames() throws IOException {
         cluster = ExchangeTestCluster.launch(1);
         cluster.bootstrap(2, EncodingVersions.LIFECYCLES - 1);
         cluster.operatorKey().save(folder.resolve("operator.key"));
@@ -55,30 +55,16 @@ class MarketCommandsTest {
             ExchangeTestCluster.accept(operator, TestCommands.createAsset(11, "AR"));
             ExchangeTestCluster.accept(operator, TestCommands.createAsset(12, "BUSD"));
             ExchangeTestCluster.accept(operator, TestCommands.createInstrument(10, "AR/BUSD", 11, 12, one, one, one));
+            ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(EncodingVersions.MIN_SERVED));
         }
 
         assertThat(admin(0, "create-asset 13 ARB")).startsWith("Asset ARB is created");
         assertThat(admin(1, "create-asset 14 777")).contains("could be taken for an asset's number");
         assertThat(admin(1, "create-instrument 11 ARB/USD --like ETH/USD")).contains("as ARBUSD, which is AR/BUSD");
         assertThat(admin(0, "create-instrument 11 AR/USD --like ETH/USD")).startsWith("Instrument AR/USD is created");
-        for (final String command : new String[] {
-            "create-asset 14 LTC --decimals 2",
-            "set-asset USD --decimals 2",
-            "create-instrument 12 ARB/BTC --like ETH/USD --announced",
-            "create-instrument 12 ARB/BTC --like ETH/USD --min-notional 5",
-            "instrument-terms AR/USD --tick 1",
-            "delist AR/USD"
-        }) {
-            assertThat(admin(1, command)).contains("needs encoding version 12, and the cluster has 11");
-        }
         bid((int) ExchangeTestCluster.DEC_USD, "1");
         assertThat(admin(0, "set-account " + ACCOUNT + " --status blocked")).contains("1 order is cancelled");
         admin(0, "set-account " + ACCOUNT + " --status active");
-        assertThat(admin(0, "halt all")).contains("Warning: below encoding version 12");
-        assertThat(admin(0, "resume all")).startsWith("Every instrument is open (sequence ");
-        try (TestSession operator = cluster.connect(cluster.operatorKey())) {
-            ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(EncodingVersions.LIFECYCLES));
-        }
         page = new AdminRunner(
                 SettingSource.load(environment()), cluster.operatorKey(), cluster.members(), "127.0.0.1");
         await().until(() -> page.status().connected());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
 import io.unidatum.exchange.cli.operator.state.StateSource;
+import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -27,7 +28,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -85,11 +88,8 @@ class OmittedOptionsTest {
         client = OperatorClient.connect(
                 cluster.operatorKey(), cluster.members(), "127.0.0.1", TimeUnit.MINUTES.toNanos(1));
         state = new StateSource(
-                cluster.members(),
-                "127.0.0.1",
-                () -> Optional.of(cluster.operatorKey()),
-                () -> client.status().lastSequence(),
-                null);
+                cluster.members(), "127.0.0.1", () -> Optional.of(cluster.operatorKey()), () -> client.status()
+                        .lastSequence());
         admin("fee-tier 1 0 0");
         admin("create-asset " + LTC + " LTC");
         admin("create-instrument " + LTC + " LTC/USD --tick 0.01 --lot 0.01 --max-quantity 100 --announced");
@@ -224,19 +224,33 @@ class OmittedOptionsTest {
 
     /** Runs the rival's action after the other has read the state, and before it sends its command. */
     private static void race(final String command, final String rival) {
-        client.beforeSending(() -> {
-            client.beforeSending(() -> {});
-            admin(rival);
+        final AtomicBoolean hasRivalRun = new AtomicBoolean();
+        admin(command, new OperatorClient(null, null) {
+            @Override
+            OperatorClient live() {
+                return client;
+            }
+
+            @Override
+            CompletableFuture<CommandResult> send(final AdminRequest request) {
+                if (!hasRivalRun.getAndSet(true)) {
+                    admin(rival);
+                }
+                return client.send(request);
+            }
         });
-        admin(command);
     }
 
     private static void admin(final String command) {
+        admin(command, client);
+    }
+
+    private static void admin(final String command, final OperatorClient session) {
         final String[] words = ("admin " + command).split(" +");
         final CommandLine commandLine = OperatorCommandLine.of(
                 Map.of("DATA_DIR", folder.toString(), "API_MASTER_SECRET", "of this test's API keys"), words);
         commandLine.setOut(new PrintWriter(Writer.nullWriter()));
         final ParseResult action = commandLine.parseArgs(words).subcommand().subcommand();
-        ((AdminAction) action.commandSpec().userObject()).withState(state).run(client);
+        ((AdminAction) action.commandSpec().userObject()).withState(state).run(session);
     }
 }

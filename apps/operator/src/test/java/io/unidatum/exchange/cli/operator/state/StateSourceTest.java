@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
-import io.unidatum.exchange.client.ClientDriver;
-import io.unidatum.exchange.client.ClientDriverContext;
-import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -17,11 +14,7 @@ import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
 import io.unidatum.exchange.runtime.Ed25519Key;
-import io.unidatum.exchange.runtime.StatusServer;
-import io.unidatum.exchange.runtime.health.ComponentHealth;
-import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.testing.Slow;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -62,7 +55,7 @@ class StateSourceTest {
 
     @Test
     void shouldListAccountsInPagesForAnOperator() {
-        assertThat(pages(source(cluster.members(), cluster.operatorKey(), null)))
+        assertThat(pages(source(cluster.members(), cluster.operatorKey())))
                 .containsExactly(List.of(FIRST), List.of(FIRST + 1), List.of(FIRST + 2));
     }
 
@@ -101,52 +94,29 @@ class StateSourceTest {
 
     @Test
     void shouldRebuildAccountsFromTheArchivesIfTheNodesDecline() {
-        assertThat(pages(source(cluster.members(), null, null))).containsExactly(List.of(FIRST, FIRST + 1, FIRST + 2));
+        assertThat(pages(source(cluster.members(), null))).containsExactly(List.of(FIRST, FIRST + 1, FIRST + 2));
     }
 
     @Test
-    void shouldSkipAnOlderLeaderAndADeadNode() throws IOException {
-        try (StatusServer older = olderLeader()) {
-            final List<MemberEndpoints> members =
-                    List.of(endpointsOf(older), new MemberEndpoints(2, HOST, FreePorts.basePort(1)), node);
+    void shouldSkipADeadNode() {
+        final List<MemberEndpoints> members = List.of(new MemberEndpoints(1, HOST, FreePorts.basePort(1)), node);
 
-            assertThat(pages(source(members, cluster.operatorKey(), null))).hasSize(3);
-        }
+        assertThat(pages(source(members, cluster.operatorKey()))).hasSize(3);
     }
 
     @Test
-    void shouldFollowTheJournalForTheConsoleWhileAllNodesAreOlder() throws IOException {
-        try (StatusServer older = olderLeader();
-                ClientDriver driver = ClientDriver.launch(new ClientDriverContext());
-                LiveView view = new LiveView(new JournalAccess(cluster.members(), driver.aeronDirectoryName(), HOST))) {
-            final StateSource source = source(List.of(endpointsOf(older)), cluster.operatorKey(), view);
+    void shouldNotRebuildTheStateForTheOperatorsPage() {
+        final StateSource source = StateSource.forPage(cluster.members(), cluster.gatewayKey(), () -> 0);
 
-            assertThat(pages(source)).containsExactly(List.of(FIRST, FIRST + 1, FIRST + 2));
-            view.release();
-        }
-    }
-
-    /** Starts a status server that imitates a leader whose build does not support state queries. */
-    private static StatusServer olderLeader() throws IOException {
-        record Leader(HealthStatus status, String role, long term, long lastSequence) implements ComponentHealth {}
-        final Leader health = new Leader(HealthStatus.UP, "LEADER", 99, lastSequence());
-        return StatusServer.launch(HOST, FreePorts.basePort(1) + statusOffset(), "node", () -> health);
-    }
-
-    private static MemberEndpoints endpointsOf(final StatusServer server) {
-        return new MemberEndpoints(1, HOST, server.port() - statusOffset());
-    }
-
-    private static int statusOffset() {
-        return node.statusPort() - node.firstPort();
+        assertThatThrownBy(() -> pages(source)).isInstanceOf(UserError.class).hasMessageContaining("OPERATOR_KEY_FILE");
     }
 
     private static long lastSequence() {
         return (Long) cluster.node(0).health().toMap().get("lastSequence");
     }
 
-    private static StateSource source(final List<MemberEndpoints> members, final Ed25519Key key, final LiveView view) {
-        return new StateSource(members, HOST, () -> Optional.ofNullable(key), () -> 0, view);
+    private static StateSource source(final List<MemberEndpoints> members, final Ed25519Key key) {
+        return new StateSource(members, HOST, () -> Optional.ofNullable(key), () -> 0);
     }
 
     private static List<List<Long>> pages(final StateSource source) {
