@@ -2535,7 +2535,7 @@ components:
         code:
           type: string
           description: What keeps this gateway from accepting orders, if anything does
-          enum: [STOPPING, HISTORY_LOST, NO_LEADER, NO_INSTRUMENTS, STARTING, KEY_WITHOUT_ROLE, DISKS_FULL, NO_MARKET_LISTED, MARKETS_HALTED]
+          enum: [STOPPING, HISTORY_LOST, NO_LEADER, AWAITS_UPGRADE, NO_INSTRUMENTS, STARTING, KEY_WITHOUT_ROLE, DISKS_FULL, NO_MARKET_LISTED, MARKETS_HALTED]
         reason: {type: string, description: The same in words}
         development_mode: {type: boolean}
         warning: {type: string}

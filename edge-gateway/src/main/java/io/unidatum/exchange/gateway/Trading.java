@@ -55,7 +55,14 @@ record Trading(
         final OrderAdmission admission =
                 new OrderAdmission(views.apiKeys(), rateLimit, backlog, window::refuses, ctx.nanoClock);
         final CommandSender sender = new CommandSender(
-                client, admission, window, limits.orderTimeout, limits.leaderTimeout, roundTrips, views.version());
+                client,
+                admission,
+                window,
+                limits.orderTimeout,
+                limits.leaderTimeout,
+                roundTrips,
+                views.readModel()::isVersionServed,
+                views.version());
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
         final OrderEntry entry =
                 new OrderEntry(admission, sender, views.readModel(), views.orders(), views.instruments());

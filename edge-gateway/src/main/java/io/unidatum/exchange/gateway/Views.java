@@ -51,7 +51,7 @@ record Views(
         final ViewListener feed = new ViewListener(instruments, apiKeys, connections, version);
         final History history = history(ctx.neighbours, instruments, apiKeys, parts);
         final AtomicReference<OrderBackfiller> pastOrders = new AtomicReference<>();
-        final ExchangeView view = new ExchangeView(ctx.historyCacheBytes).listener(feed);
+        final ExchangeView view = new ExchangeView(ctx.historyCacheBytes);
         final ReadModelAgent agent = new ReadModelAgent(
                 ctx.members,
                 driver.aeronDirectoryName(),
@@ -59,7 +59,7 @@ record Views(
                 view,
                 EventLoops.of(vertx),
                 loaded -> {
-                    feed.onLoaded(loaded);
+                    feed.onLoaded(loaded.listener(feed));
                     return pastOrders.get().onLoaded(loaded);
                 },
                 () -> client.journalEnd(JOURNAL_END_NS),

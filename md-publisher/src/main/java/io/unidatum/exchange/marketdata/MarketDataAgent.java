@@ -9,6 +9,8 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.marketdata.RedisMailbox.Request;
+import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -218,8 +220,12 @@ final class MarketDataAgent implements Agent, FollowedState, JournalHandler {
 
     private void check(final long nowNs) {
         final JournalReaderStatus status = follower.status();
-        problem = status.problem();
         final boolean caughtUp = status.connected() && status.lagBytes() >= 0 && status.lagBytes() <= LIVE_LAG_BYTES;
+        if (caughtUp && markets.encodingVersion() < EncodingVersions.MIN_SERVED) {
+            problem = UpgradeWindow.AWAITS_UPGRADE;
+            return;
+        }
+        problem = status.problem();
         if (state == PublisherState.CATCHING_UP && caughtUp) {
             if (saved != null && status.lagBytes() == 0) {
                 follower.fail(

@@ -36,6 +36,10 @@ final class PublishedMarkets {
         return books.revision();
     }
 
+    int encodingVersion() {
+        return books.encodingVersion();
+    }
+
     /** Returns a market. Throws if neither the state image nor the journal has created it. */
     PublishedMarket market(final long instrumentId) {
         return books.book(instrumentId);

@@ -6,6 +6,7 @@ import io.unidatum.exchange.client.ClusterClientContext;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.io.IOException;
 import org.agrona.CloseHelper;
 
@@ -92,12 +93,14 @@ public final class AccountsService implements AutoCloseable {
         final boolean isConnected = client.status().connected();
         final boolean hasDatabase = database.isReady() && !database.isLost();
         final String clusterProblem = isConnected ? null : "it has no session with the cluster";
+        final String databaseProblem =
+                database.awaitsUpgrade() ? UpgradeWindow.AWAITS_UPGRADE : "PostgreSQL does not answer";
         return new AccountsHealth(
                 HealthStatus.upOrDegraded(isConnected && hasDatabase),
                 isConnected ? "connected" : String.valueOf(client.status().problem()),
                 database.isLost() ? "does not answer" : database.isReady() ? "ready" : "not reached yet",
                 mails.status().describe(),
-                hasDatabase ? clusterProblem : "PostgreSQL does not answer");
+                hasDatabase ? clusterProblem : databaseProblem);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.accounts;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Migrations;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Provides pooled access to the {@code people} schema. PostgreSQL may be unavailable at start-up or at any later time.
+ * Nothing is migrated or served until the ledger shows that the cluster is at an encoding version that is served.
  * Thread safe.
  */
 final class PeopleDatabase implements AutoCloseable {
@@ -25,11 +27,16 @@ final class PeopleDatabase implements AutoCloseable {
     private static final int CONNECTIONS = 8;
     private static final long POLL_MS = TimeUnit.SECONDS.toMillis(1);
 
+    private static final String HAS_VERSION = """
+            SELECT EXISTS (SELECT FROM public.admin_audit
+              WHERE event = 'EncodingVersionChanged' AND (details ->> 'encodingVersion')::integer >= ?)""";
+
     private final DataSource direct;
     private final HikariDataSource pool;
     private final Thread migration;
     private volatile boolean isReady;
     private volatile boolean isLost;
+    private volatile boolean awaitsUpgrade;
 
     /** A unit of work that runs in one transaction. */
     @FunctionalInterface
@@ -46,25 +53,43 @@ final class PeopleDatabase implements AutoCloseable {
         migration = Daemons.start("people-migration", this::migrate);
     }
 
-    /** Applies the migrations, retrying until they succeed. */
+    /** Applies the migrations once the encoding version is served, retrying until they succeed. */
     private void migrate() {
         boolean isLogged = false;
-        while (!isReady) {
+        while (true) {
             try {
-                Migrations.apply(direct, SCHEMA, new EmailKeyMigration());
-                isReady = true;
-            } catch (final RuntimeException ex) {
+                awaitsUpgrade = !isVersionServed();
+                if (!awaitsUpgrade) {
+                    Migrations.apply(direct, SCHEMA, new EmailKeyMigration());
+                    isReady = true;
+                    return;
+                }
+            } catch (final SQLException | RuntimeException ex) {
+                awaitsUpgrade = false;
                 if (!isLogged) {
                     LOGGER.warn("event=people_database_unavailable reason={}", ex.toString());
                     isLogged = true;
                 }
-                try {
-                    Thread.sleep(POLL_MS);
-                } catch (final InterruptedException interrupted) {
-                    return;
-                }
+            }
+            try {
+                Thread.sleep(POLL_MS);
+            } catch (final InterruptedException interrupted) {
+                return;
             }
         }
+    }
+
+    /** The ledger of a new exchange has no tables until an adapter has started. */
+    private boolean isVersionServed() throws SQLException {
+        try (Connection connection = direct.getConnection()) {
+            return Sql.is(connection, "SELECT to_regclass('public.admin_audit') IS NOT NULL")
+                    && Sql.is(connection, HAS_VERSION, EncodingVersions.MIN_SERVED);
+        }
+    }
+
+    /** Whether PostgreSQL responds, but its ledger has not recorded an encoding version that is served. */
+    boolean awaitsUpgrade() {
+        return awaitsUpgrade;
     }
 
     boolean isReady() {

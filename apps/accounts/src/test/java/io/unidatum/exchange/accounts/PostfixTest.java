@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.settings.Secret;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import javax.net.ssl.SSLHandshakeException;
 import org.agrona.CloseHelper;
@@ -32,10 +34,15 @@ class PostfixTest {
     private static PeopleDatabase database;
 
     @BeforeAll
-    static void start(@TempDir final Path folder) throws IOException, InterruptedException {
+    static void start(@TempDir final Path folder) throws IOException, InterruptedException, SQLException {
         postfix = new LocalPostfix(folder);
-        database = new PeopleDatabase(
-                TestPostgres.shared().connections(TestPostgres.shared().createEmptyDatabase()));
+        final TestPostgres postgres = TestPostgres.shared();
+        final String name = postgres.createEmptyDatabase();
+        postgres.execute(
+                name,
+                "CREATE TABLE admin_audit AS SELECT 'EncodingVersionChanged' AS event,"
+                        + " jsonb_build_object('encodingVersion', " + EncodingVersions.LAST + ") AS details");
+        database = new PeopleDatabase(postgres.connections(name));
         await().until(database::isReady);
     }
 

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -45,6 +46,7 @@ public final class CommandSender {
     private final long timeoutNs;
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
+    private final BooleanSupplier isVersionServed;
     private final ClusterVersion version;
     private final MinNotionalRule minNotional;
     private final CommandDeadlines deadlines;
@@ -56,6 +58,7 @@ public final class CommandSender {
      * @param timeout the time after which a command without a response is in doubt.
      * @param leaderTimeout the time without any response from the cluster after which commands fail fast.
      * @param roundTrips records the latency of each outcome.
+     * @param isVersionServed whether the cluster is known to be at an encoding version that is served.
      */
     public CommandSender(
             final ClusterClient client,
@@ -64,7 +67,9 @@ public final class CommandSender {
             final Duration timeout,
             final Duration leaderTimeout,
             final RoundTrips roundTrips,
+            final BooleanSupplier isVersionServed,
             final ClusterVersion version) {
+        this.isVersionServed = isVersionServed;
         this.client = client;
         this.admission = admission;
         this.window = window;
@@ -156,6 +161,10 @@ public final class CommandSender {
     }
 
     private void admit(final EncodedCommand.Header header, final long fingerprint, final DirectBuffer command) {
+        // Test accounts need no API key, so their requests get here before the read model has been loaded.
+        if (!isVersionServed.getAsBoolean()) {
+            throw ApiError.unavailable("STARTING", "this gateway is still starting: send it again in a moment");
+        }
         final CommandOrigin origin = header.origin();
         final AdmissionResult result = admission.admit(
                 origin.caller(), header.access(), origin.source(), header.orders(), fingerprint, command, 0);

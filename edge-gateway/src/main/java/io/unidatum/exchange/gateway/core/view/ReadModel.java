@@ -7,6 +7,7 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.share.QueueSlots;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.Comparator;
@@ -69,6 +70,16 @@ public final class ReadModel {
      */
     public boolean hasCurrentKeys() {
         return agent.hasCurrentKeys();
+    }
+
+    /** Whether the view has ever been loaded, which proves that the cluster's encoding version is served. */
+    public boolean isVersionServed() {
+        return agent.encodingVersion() >= EncodingVersions.MIN_SERVED;
+    }
+
+    /** Whether the view has seen the switch to {@link EncodingVersions#SAFEGUARDS}. */
+    public boolean hasSafeguards() {
+        return agent.encodingVersion() >= EncodingVersions.SAFEGUARDS;
     }
 
     /** Returns the staleness warning for query responses, or null if the data is current. */

@@ -10,9 +10,11 @@ import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.journal.StateFollower;
 import io.unidatum.exchange.client.view.ExchangeView;
+import io.unidatum.exchange.client.view.ExchangeViewListener;
 import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.sbe.common.Role;
 import java.time.Duration;
@@ -38,6 +40,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the journal has been trimmed past the view's position, the agent reloads from a newer image. If the histories
  * diverge, it stops and reports the fault.
+ *
+ * <p>A view below {@link EncodingVersions#MIN_SERVED} is followed, but counts as loaded only when its version rises.
+ * Until then the gateway knows no key and no market, and so serves nothing.
  */
 public final class ReadModelAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ReadModelAgent.class);
@@ -71,15 +76,16 @@ public final class ReadModelAgent implements Agent {
     private volatile boolean caughtUp;
     private volatile boolean isCutOff;
     private volatile long sequence;
+    private volatile int encodingVersion;
     private volatile ReadModelStatus status = ReadModelStatus.none(0, 0, "looking for a state image");
 
     /**
      * Creates the agent, which stays idle until its first duty cycle.
      *
-     * @param view an empty view, whose listener will be called on the agent's thread.
+     * @param view an empty view without a listener.
      * @param eventLoops the threads that receive events and query results; the agent slows down to their pace.
-     * @param onLoaded called on the agent's thread after an image is loaded; queries are held back for a bounded time
-     *     until its future completes.
+     * @param onLoaded called on the agent's thread whenever the view counts as newly loaded. It may set the view's
+     *     listener. Queries are held back for a bounded time until its future completes.
      * @param journalEnd queries the cluster for the journal's last sequence.
      * @param publicKeyHex the gateway's own public key, in hex.
      */
@@ -153,6 +159,10 @@ public final class ReadModelAgent implements Agent {
         return sequence;
     }
 
+    int encodingVersion() {
+        return encodingVersion;
+    }
+
     void execute(final Runnable task) {
         tasks.offer(task);
         LockSupport.unpark(thread);
@@ -203,6 +213,9 @@ public final class ReadModelAgent implements Agent {
     private int follow() {
         final long before = view.sequence();
         final int work = follower.doWork();
+        if (isLoaded) {
+            encodingVersion = view.encodingVersion();
+        }
         // This overcounts events when a reload or a gap makes the sequence jump. The only effect is a pause until the
         // event loops have run their queued tasks.
         flow.onEvents(Math.max(0, view.sequence() - before));
@@ -212,7 +225,9 @@ public final class ReadModelAgent implements Agent {
     private void check(final long nowNs) {
         expire(nowNs);
         final JournalReaderStatus now = follower.status();
-        if (follower.isLoaded()) {
+        if (follower.isLoaded() && !isLoaded) {
+            status = ReadModelStatus.awaitingUpgrade(view.sequence(), view.time());
+        } else if (follower.isLoaded()) {
             final boolean isPast = !caughtUp || age.state(nowNs) == ViewAge.State.CATCHING_UP;
             status = new ReadModelStatus(
                     !isPast,
@@ -324,8 +339,8 @@ public final class ReadModelAgent implements Agent {
         waiting.clear();
     }
 
-    /** Exposes a view to queries only once its image is complete. */
-    private final class FollowedView implements FollowedState {
+    /** Exposes a view to queries only once its image is complete and its encoding version is served. */
+    private final class FollowedView implements FollowedState, ExchangeViewListener {
 
         @Override
         public SnapshotMessageHandler reset() {
@@ -341,13 +356,27 @@ public final class ReadModelAgent implements Agent {
         @Override
         public JournalPoint onLoaded(final JournalPoint snapshot) {
             LOGGER.info("event=read_model_loaded image={} sequence={}", snapshot.sequence() > 0, snapshot.sequence());
+            view.listener(this);
+            exposeIfServed();
+            return snapshot;
+        }
+
+        @Override
+        public void onCommandEnd(final long lastSequence) {
+            exposeIfServed();
+        }
+
+        private void exposeIfServed() {
+            if (isLoaded || view.encodingVersion() < EncodingVersions.MIN_SERVED) {
+                return;
+            }
+            encodingVersion = view.encodingVersion();
             completion = onLoaded.apply(view);
             isLoaded = true;
             loadedNs = System.nanoTime();
             nextCheckNs = loadedNs;
             sequence = view.sequence();
             age.forget(loadedNs);
-            return snapshot;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.view;
 
 import io.unidatum.exchange.client.journal.JournalFault;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.util.List;
 
 /**
@@ -32,6 +33,15 @@ public record ReadModelStatus(
     /** Returns the status of a view that is not loaded. */
     static ReadModelStatus none(final long sequence, final long timeNs, final String problem) {
         return new ReadModelStatus(false, false, false, List.of(), sequence, timeNs, -1, problem, false, false, false);
+    }
+
+    /** Returns the status of a view whose encoding version is too low to be served. */
+    static ReadModelStatus awaitingUpgrade(final long sequence, final long timeNs) {
+        return none(sequence, timeNs, UpgradeWindow.AWAITS_UPGRADE);
+    }
+
+    public boolean awaitsUpgrade() {
+        return problem.equals(UpgradeWindow.AWAITS_UPGRADE);
     }
 
     /** The status of a view whose reader has stopped. */

@@ -176,6 +176,9 @@ public final class HealthMonitor {
         if (!connected) {
             return NotReadyReason.NO_LEADER;
         }
+        if (view.awaitsUpgrade()) {
+            return NotReadyReason.AWAITS_UPGRADE;
+        }
         if (instruments.isEmpty()) {
             return NotReadyReason.NO_INSTRUMENTS;
         }

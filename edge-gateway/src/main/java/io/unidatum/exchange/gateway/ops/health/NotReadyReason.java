@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.ops.health;
 
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
+
 /**
  * The reasons why a gateway is not fully ready. Only conditions that another gateway might not share take it out of
  * service: when all markets are halted, for example, it still serves cancels and reads.
@@ -9,6 +11,7 @@ enum NotReadyReason {
     STOPPING(false, false, "this gateway is about to stop: use another one"),
     HISTORY_LOST(false, false, "this gateway has stopped because it has seen events that the cluster does not have"),
     NO_LEADER(false, false, "no leader of the cluster answers"),
+    AWAITS_UPGRADE(false, false, UpgradeWindow.AWAITS_UPGRADE),
     NO_INSTRUMENTS(false, false, "the exchange has no instruments yet"),
     STARTING(true, false, "this gateway does not know all orders and balances yet: use another one"),
     KEY_WITHOUT_ROLE(

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.core.share.SlotReserve;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
@@ -40,6 +42,7 @@ public final class RestLoad {
     private final SocketQuota quota;
     private final NanoClock clock;
     private final long quietNs;
+    private final BooleanSupplier awaitsUpgrade;
     private volatile boolean isDraining;
     private volatile boolean isHistoryLost;
     private volatile long lastRequestNs;
@@ -50,7 +53,9 @@ public final class RestLoad {
             final NanoClock clock,
             final ClientChannels channels,
             final OrderBacklog backlog,
-            final OrderAdmission admission) {
+            final OrderAdmission admission,
+            final BooleanSupplier awaitsUpgrade) {
+        this.awaitsUpgrade = awaitsUpgrade;
         this.admission = admission;
         this.backlog = backlog;
         this.clock = clock;
@@ -131,6 +136,10 @@ public final class RestLoad {
         }
         if (isHistoryLost) {
             return ApiError.historyLost().error();
+        }
+        if (awaitsUpgrade.getAsBoolean() && request.path().startsWith("/api/")) {
+            return ApiError.unavailable("STARTING", UpgradeWindow.AWAITS_UPGRADE)
+                    .error();
         }
         // A connection beyond the limit stays open for one response, which may as well be that of a cancel.
         final ApiError refusal = ClientChannel.of(request.connection()).refusal();

@@ -69,7 +69,8 @@ class HttpOverloadTest {
             nowNs::get,
             new ClientChannels(new ConnectionLimits(), account -> account, metrics),
             backlog,
-            admission);
+            admission,
+            () -> false);
     private volatile boolean isRouterOverloaded;
     private Socket socket;
     private BufferedReader input;

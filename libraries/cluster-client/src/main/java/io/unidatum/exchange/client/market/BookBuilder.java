@@ -70,6 +70,11 @@ public final class BookBuilder<B extends Book> implements SnapshotMessageHandler
         return revision;
     }
 
+    /** The encoding version that the books have reached; 0 until an image or an event has named one. */
+    public int encodingVersion() {
+        return encodingVersion;
+    }
+
     /** Returns a book. Throws if neither the state image nor the journal has created it. */
     public B book(final long instrumentId) {
         final B book = byId.get(instrumentId);

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.unidatum.exchange.apitests.fixtures.BinaryTrader;
 import io.unidatum.exchange.apitests.fixtures.Exchange;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
-import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.protocol.CommandEncoder;
@@ -35,22 +34,18 @@ class BinaryDeadlineTest {
     private static final long MILLI = 1_000_000;
 
     @Test
-    void shouldExecuteLateCancelsAndSpareNewerOrdersOnceTheClusterCan() throws IOException {
-        try (InProcessExchange exchange = launch(EncodingVersions.GROUPS)) {
+    void shouldExecuteLateCancelsAndSpareNewerOrders() throws IOException {
+        try (InProcessExchange exchange = launch()) {
             new RestClient(exchange.gateway().restPort()).awaitReady();
             try (RawMaker maker = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS)) {
                 final long orderId = place(maker, "first").orderId();
                 assertThat(late(maker, 1, c -> c.amendOrder().orderId(orderId).newQuantity(2 * ONE))
                                 .rejectReason())
                         .isEqualTo(RejectReason.EXPIRED_COMMAND);
-                assertThat(late(maker, 1, c -> c.cancelOrder().orderId(Long.MAX_VALUE))
-                                .rejectReason())
-                        .as("a tombstone")
-                        .isEqualTo(RejectReason.EXPIRED_COMMAND);
                 assertThat(late(maker, 1, c -> c.cancelOrder().orderId(orderId)).rejectReason())
                         .isEqualTo(RejectReason.NONE);
             }
-            exchange.awaitSeen(exchange.commit(TestCommands.setEncodingVersion(EncodingVersions.DEADLINES)));
+
             try (RawMaker maker = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS);
                     RawMaker other = new RawMaker(exchange.gateway(), ACCOUNT, RawMaker.NO_EVENTS)) {
                 final long olderNs = place(maker, "older").time();
@@ -69,7 +64,7 @@ class BinaryDeadlineTest {
 
     @Test
     void shouldExecuteTheCancelOfAClientThatHasGoneAlthoughAWriteFailsFirst() throws IOException {
-        try (InProcessExchange exchange = launch(EncodingVersions.DEADLINES)) {
+        try (InProcessExchange exchange = launch()) {
             final RestClient rest = new RestClient(exchange.gateway().restPort()).as(ACCOUNT);
             rest.awaitReady();
             final CompletableFuture<Void> resumed = new CompletableFuture<>();
@@ -93,9 +88,9 @@ class BinaryDeadlineTest {
         }
     }
 
-    private static InProcessExchange launch(final int encodingVersion) {
+    private static InProcessExchange launch() {
         return new ExchangeBuilder()
-                .encodingVersion(encodingVersion)
+                .encodingVersion(EncodingVersions.MIN_SERVED)
                 .fundedAccounts(1)
                 .marketData(ctx -> {})
                 .gateway(ctx -> {

@@ -17,7 +17,6 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.gateway.GatewayContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Inputs;
 import io.unidatum.exchange.testing.property.Property;
@@ -54,16 +53,6 @@ class CancelRuleTest {
     @Slow
     void shouldHoldForManyDelaysWindowsAndClocks() {
         onSharedExchange(60);
-    }
-
-    @Test
-    @Slow
-    void shouldHoldBeforeTheClusterKnowsCutoffs() {
-        try (Exchange exchange = Exchange.launchOnVersion(EncodingVersions.DEADLINES);
-                Books books = new Books(exchange)) {
-            final EdgeGateway gateway = exchange.gateway(ctx -> openPorts(ctx, books));
-            new Trader(exchange, gateway, new Market(1, "DEC"), 1001, false).check(40);
-        }
     }
 
     @Test
@@ -111,7 +100,7 @@ class CancelRuleTest {
 
     private static void onSharedExchange(final int tries) {
         final EdgeGateway gateway = SANDBOX.gateway(ctx -> openPorts(ctx, SANDBOX.books()));
-        new Trader(SANDBOX.exchange(), gateway, MARKET, SANDBOX.firstAccount(), true).check(tries);
+        new Trader(SANDBOX.exchange(), gateway, MARKET, SANDBOX.firstAccount()).check(tries);
     }
 
     private static void openPorts(final GatewayContext ctx, final Books books) {
@@ -120,7 +109,7 @@ class CancelRuleTest {
         ctx.binary.port = 0;
     }
 
-    private record Trader(Exchange exchange, EdgeGateway gateway, Market market, long account, boolean hasCutoffs) {
+    private record Trader(Exchange exchange, EdgeGateway gateway, Market market, long account) {
         void check(final int tries) {
             FixGateways.awaitLogons(gateway.fixPort(FixPurpose.ORDERS), account);
             final long apiKey = exchange.createApiKey(account, true, true);
@@ -161,7 +150,7 @@ class CancelRuleTest {
                 final boolean isOpen = hasOpenOrder(rest);
                 if (isSameConnection || afterMs + ESTIMATE_MS < cutoffMs) {
                     assertThat(isOpen).as("open after %s", answer).isFalse();
-                } else if (beforeMs > cutoffMs + PATIENCE_MS && (hasCutoffs || cancel == Cancel.MASS)) {
+                } else if (beforeMs > cutoffMs + PATIENCE_MS) {
                     assertThat(isOpen).as("spared by %s", answer).isTrue();
                 }
                 assertThat(answer.reportsSparing()).as("%s", answer).isEqualTo(isOpen);

@@ -51,10 +51,10 @@ final class FollowedAccounts implements AutoCloseable {
                 cluster.members(),
                 cluster.clientAeronDirectoryName(),
                 "127.0.0.1",
-                new ExchangeView().listener(feed),
+                new ExchangeView(),
                 List.of(),
                 loaded -> {
-                    feed.onLoaded(loaded);
+                    feed.onLoaded(loaded.listener(feed));
                     return CompletableFuture.completedFuture(null);
                 },
                 () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),

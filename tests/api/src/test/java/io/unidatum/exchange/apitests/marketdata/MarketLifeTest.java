@@ -60,7 +60,7 @@ class MarketLifeTest {
                 TestCommands.createAsset(12, "BUSD"),
                 TestCommands.createInstrument(11, "AR/BUSD", 11, 12, CENT, ONE, 1_000 * ONE));
         createMarket(13, "ARB", CENT, 1_000 * ONE);
-        exchange.operate(TestCommands.setEncodingVersion(EncodingVersions.LIFECYCLES));
+        exchange.operate(TestCommands.setEncodingVersion(EncodingVersions.MIN_SERVED));
         books = new Books(exchange);
         gateway = exchange.gateway(ctx -> {
             books.configure(ctx);

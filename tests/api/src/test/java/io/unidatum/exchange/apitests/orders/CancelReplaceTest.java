@@ -28,7 +28,7 @@ class CancelReplaceTest {
         assertPairOutlivesUnfundedReplacement(trader(83001), "BTC83USD");
     }
 
-    static void assertPairOutlivesUnfundedReplacement(final SpotApiClient trader, final String symbol) {
+    private static void assertPairOutlivesUnfundedReplacement(final SpotApiClient trader, final String symbol) {
         final String sell = "symbol=" + symbol + "&side=SELL";
         trader.send(
                 "POST",
