@@ -161,7 +161,8 @@ final class NodeHealthReporter {
                         : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - snapshots.nanoTime()),
                 hasSnapshot ? snapshots.logPosition() : null,
                 hasSnapshot ? snapshots.sequence() : null,
-                hasSnapshot ? String.format("%016x", snapshots.stateHash()) : null);
+                hasSnapshot ? String.format("%016x", snapshots.stateHash()) : null,
+                hasSnapshot ? snapshots.encodingVersion() : null);
     }
 
     private NodeHealth.Disk disk(final RetentionFacts retention, final long clusterTimeNs) {

@@ -7,6 +7,7 @@ import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
 import io.unidatum.exchange.cli.operator.admin.ReconcileCommand;
 import io.unidatum.exchange.cli.operator.admin.SettlementCommand;
+import io.unidatum.exchange.cli.operator.admin.UpgradeCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupKeyCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupsCommand;
@@ -90,6 +91,7 @@ public final class ExchangeCommand implements Runnable {
             BackupsCommand.class,
             BackupKeyCommand.class,
             RestoreCommand.class,
+            UpgradeCommand.class,
             PromoteCommand.class,
             PromoteVaultCommand.class,
             StatusCommand.class,

@@ -113,7 +113,9 @@ public final class ExchangeService implements BackgroundSnapshotService {
             timer = new DeadlineTimer(cluster, ctx.time()::leaderTimeNs, machine::nextDeadline);
             if (snapshotImage != null) {
                 final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
-                ctx.snapshots().tracker().onLoaded(cluster.logPosition(), machine.lastSequence(), hash);
+                ctx.snapshots()
+                        .tracker()
+                        .onLoaded(cluster.logPosition(), machine.lastSequence(), hash, machine.encodingVersion());
             }
             LOGGER.info(
                     "state restored: snapshot={} sequence={} chainHash={}",

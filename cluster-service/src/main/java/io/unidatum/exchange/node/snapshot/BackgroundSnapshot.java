@@ -44,6 +44,7 @@ public final class BackgroundSnapshot {
     private final BooleanSupplier journalCheck;
     private final long logPosition;
     private final long sequence;
+    private final int encodingVersion;
     private boolean isCopying = true;
     private long stateHash;
     private volatile boolean isJournalDurable;
@@ -66,6 +67,7 @@ public final class BackgroundSnapshot {
         archiveContext = cluster.context().archiveContext().clone().idleStrategy(wait);
         logPosition = cluster.logPosition();
         sequence = machine.lastSequence();
+        encodingVersion = machine.encodingVersion();
     }
 
     /**
@@ -143,7 +145,7 @@ public final class BackgroundSnapshot {
     private void run(final List<DirectBuffer> containerState) {
         try {
             final Recordings recordings = write(containerState);
-            ctx.tracker().onRecorded(logPosition, sequence, stateHash);
+            ctx.tracker().onRecorded(logPosition, sequence, stateHash, encodingVersion);
             result.complete(recordings);
         } catch (final IOException | RuntimeException | Error ex) {
             result.completeExceptionally(ex);

@@ -19,6 +19,7 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
     private long logPosition;
     private long sequence;
     private long stateHash;
+    private int encodingVersion;
 
     @Override
     public synchronized void onSnapshotBegin(final long timeNs) {
@@ -48,27 +49,35 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
     }
 
     /** Notes the snapshot that the node has started from, so that a restart does not hide it from comparison. */
-    public synchronized void onLoaded(final long position, final long lastSequence, final long hash) {
+    public synchronized void onLoaded(
+            final long position, final long lastSequence, final long hash, final int version) {
         logPosition = position;
         sequence = lastSequence;
         stateHash = hash;
+        encodingVersion = version;
     }
 
     public synchronized SnapshotFacts facts() {
         final boolean inProgress = current != null || recorded > entered;
         return new SnapshotFacts(
-                entered, enteredNs, pauseNs, longestPauseNs, inProgress, logPosition, sequence, stateHash);
+                entered,
+                enteredNs,
+                pauseNs,
+                longestPauseNs,
+                inProgress,
+                logPosition,
+                sequence,
+                stateHash,
+                encodingVersion);
     }
 
     synchronized void onStarted(final BackgroundSnapshot snapshot) {
         current = snapshot;
     }
 
-    synchronized void onRecorded(final long position, final long lastSequence, final long hash) {
+    synchronized void onRecorded(final long position, final long lastSequence, final long hash, final int version) {
         recorded++;
-        logPosition = position;
-        sequence = lastSequence;
-        stateHash = hash;
+        onLoaded(position, lastSequence, hash, version);
     }
 
     synchronized void onStopped() {

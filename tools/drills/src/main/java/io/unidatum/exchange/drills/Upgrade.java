@@ -5,9 +5,6 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.ForcedSuccession;
 import io.unidatum.exchange.drills.fault.Stop;
 import io.unidatum.exchange.runtime.health.UpgradeWindow;
-import io.unidatum.exchange.runtime.postgres.Sql;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,10 +83,6 @@ final class Upgrade {
         for (int next = version + 1; next <= known; next++) {
             switchOn(next);
         }
-        session.verdict()
-                .check(
-                        "the ledger has switched to the compact layout",
-                        Await.problems("an order is stored in it", TIMEOUT, this::hasCompactOrders));
         session.awaitOrders();
         clientErrors.addAll(session.load().counts().errors());
         session.verdict().check("no client saw an error, except while nodes were killed", clientErrors);
@@ -141,12 +134,6 @@ final class Upgrade {
                         refusal.contains("the gateway that has"),
                         refusal);
         forward("a reader of the journal", "gateway");
-    }
-
-    private boolean hasCompactOrders() throws SQLException {
-        try (Connection connection = exchange.database()) {
-            return Sql.is(connection, "SELECT EXISTS (SELECT FROM order_rows)");
-        }
     }
 
     private void switchOn(final int version) {

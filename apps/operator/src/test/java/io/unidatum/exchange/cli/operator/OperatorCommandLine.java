@@ -4,6 +4,7 @@ import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
 import io.unidatum.exchange.cli.operator.admin.SettlementCommand;
+import io.unidatum.exchange.cli.operator.admin.UpgradeCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupKeyCommand;
 import io.unidatum.exchange.cli.operator.history.HistoryCommand;
 import io.unidatum.exchange.cli.operator.journal.JournalCommand;
@@ -32,7 +33,8 @@ public final class OperatorCommandLine {
             LogsCommand.class,
             PromoteCommand.class,
             SettlementCommand.class,
-            StatusCommand.class);
+            StatusCommand.class,
+            UpgradeCommand.class);
 
     private OperatorCommandLine() {}
 

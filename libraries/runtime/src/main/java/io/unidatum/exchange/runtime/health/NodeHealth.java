@@ -68,7 +68,7 @@ public record NodeHealth(
             String clock) {}
 
     /**
-     * Snapshots since the node's start. Position, sequence and hash describe the latest that it has written or loaded,
+     * Snapshots since the node's start. Position, sequence, hash and version describe the latest that it has written or loaded,
      * and may be null.
      */
     public record Snapshot(
@@ -79,7 +79,8 @@ public record NodeHealth(
             Long snapshotAgeSeconds,
             Long snapshotPosition,
             Long snapshotSequence,
-            String snapshotHash) {}
+            String snapshotHash,
+            Integer snapshotEncodingVersion) {}
 
     /** The node's files and their retention. */
     public record Disk(

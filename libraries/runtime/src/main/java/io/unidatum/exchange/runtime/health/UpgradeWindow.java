@@ -1,11 +1,11 @@
 package io.unidatum.exchange.runtime.health;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Decides which builds may run beside this one. A node's build is recognised by the newest encoding version that it
- * knows, which every release reports. The version number would not do, because two releases share one. The encoding
- * version in use does not matter, because the data of any release opens at its own encoding version. Stateless.
+ * knows, which every release reports. The version number would not do, because two releases share one. Stateless.
  */
 public final class UpgradeWindow {
     /** The newest encoding version of 0.6.0, the only release from which a rolling upgrade starts. */
@@ -21,17 +21,25 @@ public final class UpgradeWindow {
 
     private UpgradeWindow() {}
 
-    /** Whether a node reports a build that is too old. False for a standby, and for a node that has not responded. */
+    /**
+     * Whether a node reports a build that is too old, or the previous build at a version that this one does not serve.
+     * False for a standby, and for a node that has not responded.
+     */
     public static boolean excludes(final NodeHealth node) {
         final Integer known = node.knownEncodingVersion();
-        return known != null && known < MIN_KNOWN_VERSION;
+        if (known == null || known > MIN_KNOWN_VERSION) {
+            return false;
+        }
+        // During an election, a node may still be replaying the older part of its log.
+        return known < MIN_KNOWN_VERSION
+                || !node.consensus().election() && Objects.requireNonNullElse(node.encodingVersion(), known) < known;
     }
 
     /** Returns the refusal, with its advice, if the node at a host:port says that it is too old. */
     public static Optional<String> refusal(final String endpoint, final NodeHealth node) {
         return excludes(node)
-                ? Optional.of("the node at " + endpoint + " runs build " + node.version()
-                        + ", which is too old to run beside this one. " + ADVICE)
+                ? Optional.of("the node at " + endpoint + " runs build " + node.version() + " at encoding version "
+                        + node.encodingVersion() + ", which is too old to run beside this one. " + ADVICE)
                 : Optional.empty();
     }
 }

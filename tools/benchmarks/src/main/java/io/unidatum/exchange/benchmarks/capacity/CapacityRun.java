@@ -41,8 +41,9 @@ final class CapacityRun {
     }
 
     void run() throws Exception {
-        undisturbed("markets", population::createMarkets);
-        undisturbed("accounts", population::createCustomers);
+        // The readers of the journal wait for the upgrade.
+        undisturbed("markets", population::createMarkets, () -> {});
+        undisturbed("accounts", population::createCustomers, () -> {});
         undisturbed("upgrade", this::upgrade);
         undisturbed("trades", population::trade);
         undisturbed("orders", population::placeOrders);
@@ -77,6 +78,8 @@ final class CapacityRun {
      * version, which does not require signed commands.
      */
     private void upgrade() {
+        exchange.run(0, "upgrade", "--yes", "--have-backup");
+        observer.awaitReaders();
         exchange.run(0, "admin", "encoding-version", Integer.toString(EncodingVersions.LAST));
         operator.expectProofs();
         gateway.expectProofs();
@@ -147,10 +150,14 @@ final class CapacityRun {
     }
 
     private void undisturbed(final String name, final Results.Step step) throws Exception {
+        undisturbed(name, step, observer::awaitReaders);
+    }
+
+    private void undisturbed(final String name, final Results.Step step, final Runnable settle) throws Exception {
         final List<Object> before = disturbances();
         results.time(name, () -> {
             step.run();
-            observer.awaitReaders();
+            settle.run();
         });
         results.expect("the step '" + name + "' costs no election, process, session or socket", before, disturbances());
     }

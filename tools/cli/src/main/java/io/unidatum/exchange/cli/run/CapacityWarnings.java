@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.node.service.CapacityFacts;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +22,6 @@ final class CapacityWarnings {
         }
         final CapacityFacts facts = reported.get();
         final List<String> lines = new ArrayList<>();
-        if (!facts.isLimited()) {
-            lines.add("Warning: no limits protect the heaps yet. 'exchange admin encoding-version "
-                    + EncodingVersions.CAPACITY + "' sets them: see 'exchange manual upgrade'");
-        }
         Stream.concat(nodes.stream(), readers.stream())
                 .filter(process -> process.isHeapKnown() && !process.canHold(facts))
                 .forEach(process -> lines.add("Warning: " + process.name() + " has a heap of " + process.maxMb()

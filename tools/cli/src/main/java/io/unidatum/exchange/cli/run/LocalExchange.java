@@ -9,6 +9,7 @@ import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.InstanceSettings;
+import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
@@ -361,6 +362,14 @@ final class LocalExchange {
         command.command().addAll(List.of(words));
         command.environment().putAll(environment);
         return command;
+    }
+
+    /** Returns the settings with which the launcher itself reaches PostgreSQL. */
+    PostgresSettings postgresSettings() {
+        if (ownPostgres()) {
+            options.postgres.server.host = host;
+        }
+        return options.postgres;
     }
 
     ProcessSpec gate() {

@@ -5,7 +5,6 @@ import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.operator.journal.OldJournals;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
-import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.DurableFiles;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -149,12 +148,12 @@ final class RunRestore {
     private void loadDump(final Path dump) throws IOException, SQLException, InterruptedException {
         execute("postgres", "DROP DATABASE IF EXISTS " + RESTORING + " WITH (FORCE)");
         execute("postgres", "CREATE DATABASE " + RESTORING);
-        final String pgRestore = new PostgresDump(server(), options.data).program("pg_restore");
-        final List<String> words = new ArrayList<>(server().command(pgRestore, "--exit-on-error"));
+        final String pgRestore = new PostgresDump(exchange.postgresSettings(), options.data).program("pg_restore");
+        final List<String> words = new ArrayList<>(exchange.postgresSettings().command(pgRestore, "--exit-on-error"));
         // Only a superuser may repeat a grant on one of PostgreSQL's own functions, such as pg_switch_wal.
         words.addAll(List.of("--exclude-schema=pg_catalog", "--dbname=" + RESTORING, dump.toString()));
         final ProcessBuilder program = new ProcessBuilder(words);
-        program.environment().putAll(server().environment(options.data));
+        program.environment().putAll(exchange.postgresSettings().environment(options.data));
         final Outcome loaded = run(program);
         if (!loaded.isSuccess()) {
             throw new UserError("pg_restore has failed, and nothing was replaced: " + loaded.output());
@@ -214,14 +213,9 @@ final class RunRestore {
     }
 
     private Connection connect(final String database) throws SQLException {
-        return server().connections(options.data, APPLICATION, database).getConnection();
-    }
-
-    private PostgresSettings server() {
-        if (exchange.ownPostgres()) {
-            options.postgres.server.host = exchange.host();
-        }
-        return options.postgres;
+        return exchange.postgresSettings()
+                .connections(options.data, APPLICATION, database)
+                .getConnection();
     }
 
     private static long sequence(final Pattern line, final String output) {

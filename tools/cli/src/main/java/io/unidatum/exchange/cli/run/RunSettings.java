@@ -31,7 +31,7 @@ public final class RunSettings extends SettingGroup {
     @Setting(
             name = "BULK_IMPORT",
             text = "For drills: `run` leaves a new development exchange at encoding version 3, which needs no "
-                    + "signatures, so that accounts can be created in bulk")
+                    + "signatures, so that accounts can be created in bulk. It serves after `exchange upgrade`")
     public boolean bulkImport;
 
     @Setting(

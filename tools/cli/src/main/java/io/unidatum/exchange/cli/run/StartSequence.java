@@ -49,6 +49,7 @@ final class StartSequence {
     private final RunConsole console;
     private final StartProgress progress;
     private final StartDeadline deadline;
+    private final RunUpgrade upgrade;
 
     StartSequence(
             final RunOptions options,
@@ -61,6 +62,7 @@ final class StartSequence {
         this.folder = folder;
         this.supervisor = supervisor;
         this.console = console;
+        this.upgrade = new RunUpgrade(options, exchange, folder, console);
         this.progress = new StartProgress(processCount(exchange), console::line, System::nanoTime);
         this.deadline = new StartDeadline(
                 Duration.ofSeconds(options.run.startTimeoutSeconds), this::replayedSequence, System::nanoTime);
@@ -83,6 +85,7 @@ final class StartSequence {
                 servers(executor);
                 restoreStep(restore.get()::replaceData);
             }
+            final boolean mayBeOld = !options.firstSite.isSet() && upgrade.mayBeDue();
             final List<Future<?>> tasks = new ArrayList<>();
             for (final MemberEndpoints member : exchange.members()) {
                 supervisor.start(exchange.node(member));
@@ -105,8 +108,12 @@ final class StartSequence {
             }
             final List<ProcessSpec> copies = exchange.copies();
             if (restore.isPresent()) {
+                upgradeData(secrets, tasks);
                 startRestored(copies, restore.get());
             } else {
+                if (mayBeOld) {
+                    upgradeData(secrets, tasks);
+                }
                 copies.forEach(supervisor::start);
             }
             if (!options.firstSite.isSet()) {
@@ -119,6 +126,11 @@ final class StartSequence {
                 console.line("The exchange is ready as a second site: it serves once it is promoted.");
                 return;
             }
+            if (options.run.bulkImport && !mayBeOld) {
+                console.line("The exchange is ready for a bulk import: it serves after 'exchange upgrade'.");
+                return;
+            }
+            upgrade.onCurrent();
             for (final ProcessSpec copy : copies) {
                 awaitReady(copy.name());
             }
@@ -135,8 +147,17 @@ final class StartSequence {
         new Welcome(options, exchange, folder).print(console, progress.elapsedSeconds());
     }
 
-    private void startRestored(final List<ProcessSpec> copies, final RunRestore restore) throws InterruptedException {
+    /** Waits for the nodes and servers that are starting, and upgrades their data if it is an earlier release's. */
+    private void upgradeData(final RunSecrets secrets, final List<Future<?>> starts) throws InterruptedException {
+        for (final Future<?> start : starts) {
+            get(start);
+        }
         awaitLeader();
+        upgrade.run(secrets.operator());
+        deadline.onProgress();
+    }
+
+    private void startRestored(final List<ProcessSpec> copies, final RunRestore restore) throws InterruptedException {
         restoreStep(restore::haltMarkets);
         final Map<Boolean, List<ProcessSpec>> byNeed = copies.stream()
                 .collect(Collectors.partitioningBy(copy -> copy.name().startsWith(ProcessNames.LEDGER)

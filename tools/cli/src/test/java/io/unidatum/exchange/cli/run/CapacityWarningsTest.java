@@ -28,14 +28,6 @@ class CapacityWarningsTest {
     }
 
     @Test
-    void shouldRemindAnUpgradedExchangeThatItHasNoLimits() {
-        assertThat(CapacityWarnings.of(node(512, Capacity.MAXIMUM), SILENT))
-                .singleElement()
-                .asString()
-                .contains("exchange admin encoding-version 10");
-    }
-
-    @Test
     void shouldPrintNothingWithoutAKnownShortfall() {
         assertThat(CapacityWarnings.of(node(512, LIMITS), SILENT)).isEmpty();
         assertThat(CapacityWarnings.of(SILENT, SILENT)).isEmpty();

@@ -14,16 +14,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * A market maker that quotes in rounds, and ends each by withdrawing its quotes in one of several ways. It then places
  * an order that cannot trade or rest, whose sequence marks the end of the round in the journal.
- *
- * <p>Before encoding version 11, a gateway may reorder commands, and an order may name a closed connection and stay
- * open. Until then the maker neither cancels ahead of an outcome nor relies on cancel-on-disconnect.
  */
 final class Maker {
     private static final LoadMarket MARKET = LoadMarket.of("BTC/USD");
@@ -46,26 +42,15 @@ final class Maker {
     private final List<CompletableFuture<Long>> quotes = new ArrayList<>();
     private final long account;
     private final MakerSession session;
-    private final AtomicBoolean hasVersion11;
     private final Random random;
     private final Thread thread;
 
     private volatile boolean isStopping;
     private volatile String awaited = "";
 
-    /**
-     * Starts a maker.
-     *
-     * @param hasVersion11 shared by the makers, and set once one of them can number its commands.
-     */
-    Maker(
-            final RunningExchange exchange,
-            final long account,
-            final boolean numbersCommands,
-            final AtomicBoolean hasVersion11,
-            final long seed) {
+    /** Starts a maker. */
+    Maker(final RunningExchange exchange, final long account, final boolean numbersCommands, final long seed) {
         this.account = account;
-        this.hasVersion11 = hasVersion11;
         random = new Random(seed + account);
         session = new MakerSession(exchange, account, numbersCommands, view);
         thread = Daemons.start("quotes-" + account, this::run);
@@ -106,11 +91,7 @@ final class Maker {
     }
 
     private void playRound() throws InterruptedException {
-        if (session.isNumbering()) {
-            hasVersion11.set(true);
-        }
-        final boolean isStrict = hasVersion11.get();
-        final long connectionId = isStrict ? session.connectionId() : 0;
+        final long connectionId = session.connectionId();
         final int tagSteps = FIRST_TAG_STEPS + rounds.size() % TAGS;
         quotes.clear();
         quote(tagSteps);
@@ -119,9 +100,9 @@ final class Maker {
             quote(tagSteps);
         }
         final MakerRecord.Ending[] endings = MakerRecord.Ending.values();
-        final int choices = isStrict && !isStopping ? endings.length : MakerRecord.Ending.LOGOUT.ordinal();
+        final int choices = isStopping ? MakerRecord.Ending.LOGOUT.ordinal() : endings.length;
         final MakerRecord.Ending ending = endings[random.nextInt(choices)];
-        withdraw(ending, isStrict);
+        withdraw(ending);
         rounds.add(new MakerRecord.Round(MARKET.price(-tagSteps), connectionId, ending, markEnd()));
     }
 
@@ -145,9 +126,9 @@ final class Maker {
         quotes.add(session.submit(commands));
     }
 
-    private void withdraw(final MakerRecord.Ending ending, final boolean isStrict) throws InterruptedException {
+    private void withdraw(final MakerRecord.Ending ending) throws InterruptedException {
         final boolean isCommand = ending == MakerRecord.Ending.MASS_CANCEL || ending == MakerRecord.Ending.EMPTY_QUOTE;
-        if (!isCommand || !isStrict) {
+        if (!isCommand) {
             await("the outcomes of its quotes", () -> quotes.stream().allMatch(CompletableFuture::isDone));
         }
         switch (ending) {
@@ -207,9 +188,7 @@ final class Maker {
     private void pause(final long durationNs) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(durationNs);
         if (view.isSuperseded()) {
-            if (hasVersion11.get()) {
-                problems.add("its client was superseded, although no other had its connection");
-            }
+            problems.add("its client was superseded, although no other had its connection");
             session.reconnect(session.connectionId());
         }
     }

@@ -41,7 +41,7 @@ public record MakerRecord(
      * A time of quoting that ended with the withdrawal of all quotes.
      *
      * @param tagPrice the price of a bid that every mass quote of this round has, and none of the rounds near it.
-     * @param connectionId the logical connection of its quotes; 0 if the exchange's build may leave quotes without one.
+     * @param connectionId the logical connection of its quotes.
      * @param endSequence a sequence after the withdrawal was confirmed, and before the next round's first quote.
      */
     public record Round(long tagPrice, long connectionId, Ending ending, long endSequence) {}

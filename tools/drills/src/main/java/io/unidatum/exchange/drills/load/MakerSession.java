@@ -44,10 +44,6 @@ final class MakerSession implements AutoCloseable {
         return connectionId;
     }
 
-    boolean isNumbering() {
-        return client.isNumbering();
-    }
-
     /** The last event of any command that was accepted. */
     long lastSequence() {
         return lastSequence;

@@ -4,7 +4,6 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The market makers of a drill: one that numbers its commands, and one that relies on request ids. Not thread safe. */
 public final class Makers implements AutoCloseable {
@@ -16,9 +15,8 @@ public final class Makers implements AutoCloseable {
     /** Starts the makers, if the load uses the binary port. */
     public Makers(final RunningExchange exchange, final LoadSettings settings) {
         if (settings.binary()) {
-            final AtomicBoolean hasVersion11 = new AtomicBoolean();
-            makers.add(new Maker(exchange, NUMBERING_ACCOUNT, true, hasVersion11, settings.seed()));
-            makers.add(new Maker(exchange, PLAIN_ACCOUNT, false, hasVersion11, settings.seed()));
+            makers.add(new Maker(exchange, NUMBERING_ACCOUNT, true, settings.seed()));
+            makers.add(new Maker(exchange, PLAIN_ACCOUNT, false, settings.seed()));
         }
     }
 

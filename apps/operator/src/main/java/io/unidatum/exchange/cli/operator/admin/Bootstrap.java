@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.memory.ProcessReport;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.client.CommandResult;
@@ -13,6 +12,7 @@ import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.GenesisEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,12 +43,6 @@ public final class Bootstrap {
 
     /** The latest encoding version, with which a new exchange starts. */
     static final int ENCODING_VERSION = EncodingVersions.SAFEGUARDS;
-
-    /**
-     * The version to which a repeated setup raises an existing exchange. Containers repeat the setup at every start,
-     * and a newer version would make it impossible to roll back an upgrade.
-     */
-    private static final int REPEATED_ENCODING_VERSION = 6;
 
     /**
      * The last version that does not require signed commands. It is used while creating development accounts, because
@@ -89,7 +82,7 @@ public final class Bootstrap {
 
     /**
      * Enables bulk import mode. A new development exchange then stays at the last encoding version that accepts
-     * unsigned commands, and has neither capacity limits nor the accounts role.
+     * unsigned commands. It serves nobody until {@code exchange upgrade} has run.
      */
     public Bootstrap bulkImport(final boolean enabled) {
         isBulkImport = enabled;
@@ -113,20 +106,17 @@ public final class Bootstrap {
             final byte[] people,
             final boolean testAccounts,
             final long timeoutNs) {
-        try (OperatorClient client = OperatorClient.connect(operator, members, egressHost, timeoutNs)) {
+        try (OperatorClient client =
+                OperatorClient.connect(operator, members, egressHost, timeoutNs).atAnyVersion()) {
             // The stages run in sequence, because each depends on the previous one.
-            final boolean isNew = apply(client, List.of(genesis()));
+            final boolean isNew = apply(client, List.of(genesis())) || isInterruptedAfterGenesis(client);
             if (isNew && testAccounts) {
                 apply(client, List.of(AdminRequests.setEncodingVersion(UNSIGNED_ENCODING_VERSION)));
             } else if (isNew) {
                 enableLatestVersion(client);
             } else {
-                completeLimits(client);
-                // UNSUPPORTED_VERSION means that the exchange already uses a later version.
-                applyBatch(
-                        client,
-                        List.of(AdminRequests.setEncodingVersion(REPEATED_ENCODING_VERSION)),
-                        Set.of(RejectReason.UNSUPPORTED_VERSION));
+                // An earlier setup may have been interrupted between enabling the version and setting the limits.
+                ClusterCapacity.setDefaults(client, members, client.status().lastSequence());
             }
             if (isNew && members.size() == 1) {
                 // By default, order entry is suspended when two nodes are low on disk space. This cluster has only one
@@ -164,16 +154,17 @@ public final class Bootstrap {
     }
 
     /**
-     * Sets the default capacity limits if an earlier setup was interrupted between enabling the encoding version that
-     * supports limits and setting them.
+     * Tells from the encoding version whether an earlier setup has got no further than the genesis.
+     *
+     * @throws UserError if the exchange awaits its upgrade, which a setup must not make unasked.
      */
-    private void completeLimits(final OperatorClient client) {
-        ProcessReport.ofNodes(members).stream()
-                .map(ProcessReport::health)
-                .filter(health -> health.isLeader() && !health.consensus().election())
-                .filter(health -> Objects.requireNonNullElse(health.encodingVersion(), 0) >= EncodingVersions.CAPACITY)
-                .findAny()
-                .ifPresent(leader -> ClusterCapacity.setDefaults(client, members, leader.lastSequenceOr(0)));
+    private boolean isInterruptedAfterGenesis(final OperatorClient client) {
+        final int version =
+                ClusterCapacity.read(members, client.status().lastSequence()).encodingVersion();
+        if (version > EncodingVersions.FIRST && version < EncodingVersions.MIN_SERVED) {
+            throw new UserError(UpgradeWindow.AWAITS_UPGRADE);
+        }
+        return version == EncodingVersions.FIRST;
     }
 
     private AdminRequest genesis() {

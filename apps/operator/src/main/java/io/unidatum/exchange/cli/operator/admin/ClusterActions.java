@@ -10,7 +10,6 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.protocol.CommandEncoder;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
@@ -18,7 +17,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
@@ -80,11 +78,10 @@ final class ClusterActions {
     static final class Snapshot extends AdminAction {
         @Override
         void run(final OperatorClient client) {
-            final SnapshotPauses pauses = SnapshotPauses.before(cluster.members());
-            requestSnapshot(client);
+            final SnapshotPauses pauses = SnapshotPauses.request(client, cluster.members());
             out().println("All nodes are taking a snapshot");
             out().flush();
-            pauses.print(out());
+            pauses.report(out()::println);
         }
     }
 
@@ -105,8 +102,7 @@ final class ClusterActions {
                         hashes, result.lastSequence(), cluster.members().size()));
                 return;
             }
-            final SnapshotPauses snapshots = SnapshotPauses.before(cluster.members());
-            requestSnapshot(client);
+            final SnapshotPauses snapshots = SnapshotPauses.request(client, cluster.members());
             out().println(NodeStateHashes.compare(
                     snapshots.completed(), cluster.members().size()));
         }
@@ -137,8 +133,7 @@ final class ClusterActions {
             name = "encoding-version",
             description = {
                 "Switches on the features of a new encoding version, after every process has been upgraded.",
-                "All nodes must answer and know the version. From version 11 on, so must every running gateway, ledger "
-                        + "adapter and market data publisher.",
+                "All nodes must answer and know the version. So must every running gateway, ledger adapter and market data publisher.",
                 "There is no way back. New exchanges have version " + Bootstrap.ENCODING_VERSION + "."
             })
     static final class EncodingVersion extends AdminAction implements UsesRunningSettings {
@@ -147,9 +142,7 @@ final class ClusterActions {
                 description = "Encoding version: see 'exchange manual upgrade#encoding-versions'")
         private int version;
 
-        @Option(
-                names = "--force",
-                description = "Go ahead even if a process cannot be checked, or the ledger cannot switch its layout")
+        @Option(names = "--force", description = "Go ahead even if a process cannot be checked")
         private boolean isForced;
 
         @Mixin
@@ -161,33 +154,15 @@ final class ClusterActions {
         @Override
         void run(final OperatorClient client) {
             final int current = KnownVersions.require(cluster.members(), version);
-            // Readers report the versions that they know only since version 11.
-            if (version >= EncodingVersions.GROUPS && version > current) {
+            if (version > current) {
                 new UpgradeCheck(gatewayStatus.all(), gateway.marketDataStatus.all(), gateway.ledgerStatus.all())
                         .require(version, isForced)
                         .forEach(doubt -> out().println("Warning: " + doubt));
             }
-            final CommandResult result = applyAndReport(
+            applyAndReport(
                     client,
                     AdminRequests.setEncodingVersion(version),
                     "Encoding version " + version + " is switched on");
-            if (version >= EncodingVersions.CAPACITY) {
-                ClusterCapacity.setDefaults(client, cluster.members(), result.lastSequence())
-                        .ifPresent(this::printLimits);
-            }
-        }
-
-        private void printLimits(final ClusterCapacity capacity) {
-            out().println("These limits now apply. 'exchange admin capacity' checks all heaps, and changes limits.");
-            CapacityTables.print(out(), capacity.facts(), capacity.nodes());
-        }
-    }
-
-    private static void requestSnapshot(final OperatorClient client) {
-        try {
-            client.requestSnapshot().join();
-        } catch (final CompletionException ex) {
-            throw new UserError("the snapshot was refused: " + ex.getCause().getMessage());
         }
     }
 

@@ -8,6 +8,7 @@ import io.unidatum.exchange.node.service.CapacityFacts;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -41,18 +42,27 @@ record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
     /**
      * Sets the default limits, unless the exchange has limits already.
      *
-     * @param sequence the journal sequence at which encoding version 10 or later was switched on.
-     * @return the new capacity, or empty if nothing was changed.
+     * @param sequence the journal sequence that the nodes must have reached.
+     * @return whether it has set them.
      */
-    static Optional<ClusterCapacity> setDefaults(
-            final OperatorClient client, final List<MemberEndpoints> members, final long sequence) {
+    static boolean setDefaults(final OperatorClient client, final List<MemberEndpoints> members, final long sequence) {
         final ClusterCapacity before = read(members, sequence);
         if (before.facts.isLimited()) {
-            return Optional.empty();
+            return false;
         }
         final Capacity limits = before.profile().limitsFor(before.facts.usage());
         final CommandResult result = AdminAction.apply(client, AdminRequests.setCapacity(limits, "default limits"));
-        return Optional.of(read(members, result.lastSequence()));
+        // The next step may read the limits from the nodes.
+        read(members, result.lastSequence());
+        return true;
+    }
+
+    /** The encoding version in use, according to the node that is furthest ahead. */
+    int encodingVersion() {
+        return nodes.stream()
+                .mapToInt(node -> Objects.requireNonNullElse(node.health().encodingVersion(), 0))
+                .max()
+                .orElse(0);
     }
 
     /**

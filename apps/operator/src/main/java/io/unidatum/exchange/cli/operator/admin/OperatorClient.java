@@ -55,6 +55,9 @@ class OperatorClient implements AutoCloseable {
     private final ClientDriver driver;
     private final ClusterClient client;
 
+    /** The nodes to ask for the encoding version before the next command; null if no check is due. */
+    private volatile List<MemberEndpoints> unchecked;
+
     OperatorClient(final ClientDriver driver, final ClusterClient client) {
         this.driver = driver;
         this.client = client;
@@ -108,7 +111,15 @@ class OperatorClient implements AutoCloseable {
             driver.close();
             throw ex;
         }
-        return new OperatorClient(driver, client);
+        final OperatorClient operator = new OperatorClient(driver, client);
+        operator.unchecked = members;
+        return operator;
+    }
+
+    /** Allows commands below the lowest version that is served, which only a setup or an upgrade may send. */
+    final OperatorClient atAnyVersion() {
+        unchecked = null;
+        return this;
     }
 
     ClusterClientStatus status() {
@@ -134,8 +145,18 @@ class OperatorClient implements AutoCloseable {
         live().client.requireProofs();
     }
 
-    /** Sends a command. The future completes with the result, whether the command is accepted or rejected. */
+    /**
+     * Sends a command. The future completes with the result, whether the command is accepted or rejected.
+     *
+     * @throws UserError if the exchange's data awaits its upgrade.
+     */
     CompletableFuture<CommandResult> send(final AdminRequest request) {
+        final List<MemberEndpoints> members = unchecked;
+        final ClusterClientStatus session = status();
+        if (members != null && session.connected()) {
+            VersionInUse.requireServed(members, session);
+            unchecked = null;
+        }
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
         final int length = request.encode(buffer, random.nextLong(), random.nextLong(), validUntil);

@@ -206,12 +206,17 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
                 + Instant.EPOCH.plusNanos(takeOver.timeNs()) + " may be missing.");
         // The order of these steps prevents reuse of lost ids and trading with DEC that was already paid out.
         try (OperatorClient client = OperatorClient.connect(data, operator, cluster, network)) {
+            // The first site may have been lost before its data was upgraded.
+            final DataUpgrade upgrade = new DataUpgrade(client, cluster.members(), this::report);
             AdminAction.apply(
                     client,
                     AdminRequests.raiseIds(
                             new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
             report("PostgreSQL is promoted.");
+            if (upgrade.stage() == DataUpgrade.Stage.OLD) {
+                upgrade.complete(database);
+            }
             final String ownKey = operator.key(data).publicKeyHex();
             final boolean hasDecoin = decoin.concerns(database);
             final CompletableFuture<Void> revoked = new CompletableFuture<>();

@@ -15,11 +15,8 @@ import javax.sql.DataSource;
 
 /** Checks, before any node runs, that the nodes will accept the commands that finish a take-over. Changes nothing. */
 final class PromotionChecks {
-    private static final int RAISE_IDS_SINCE = 4;
     private static final String HAS_ROLE =
             "SELECT EXISTS (SELECT FROM principals WHERE public_key = ? AND role = ? AND enabled)";
-    private static final String ENCODING_VERSION = "SELECT coalesce(max((details ->> 'encodingVersion')::int), 1)"
-            + " FROM admin_audit WHERE event = 'EncodingVersionChanged'";
 
     private PromotionChecks() {}
 
@@ -37,9 +34,6 @@ final class PromotionChecks {
                 if (isOperator(connection, key)) {
                     return Optional.of("--gateway-key is the key of an operator, who would lose that role");
                 }
-            }
-            if (Sql.number(connection, ENCODING_VERSION) < RAISE_IDS_SINCE) {
-                return Optional.of("the encoding version is below " + RAISE_IDS_SINCE + ", which a take-over needs");
             }
             return Optional.empty();
         }

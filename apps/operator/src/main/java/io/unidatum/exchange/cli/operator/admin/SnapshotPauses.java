@@ -4,12 +4,13 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.health.NodeHealth;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Waits for a snapshot on all nodes and reports how long command processing paused on each. */
@@ -36,23 +37,32 @@ final class SnapshotPauses {
         }
     }
 
-    /** Records each node's snapshot count. Call {@link #print} after requesting the next snapshot. */
-    static SnapshotPauses before(final List<MemberEndpoints> members) {
-        return new SnapshotPauses(members);
+    /**
+     * Requests a snapshot on all nodes.
+     *
+     * @throws UserError if the leader refuses it.
+     */
+    static SnapshotPauses request(final OperatorClient client, final List<MemberEndpoints> members) {
+        final SnapshotPauses pauses = new SnapshotPauses(members);
+        try {
+            client.requestSnapshot().join();
+        } catch (final CompletionException ex) {
+            throw new UserError("the snapshot was refused: " + ex.getCause().getMessage());
+        }
+        return pauses;
     }
 
     /**
-     * Waits for each node to complete a new snapshot, and prints one line per node.
+     * Waits for each node to complete a new snapshot, and reports one line per node.
      *
      * @throws UserError if a node that responds has not completed it, or a majority does not confirm it.
      */
-    void print(final PrintWriter out) {
+    void report(final Consumer<String> lines) {
         boolean isMissing = false;
         int completed = 0;
         for (int i = 0; i < before.length; i++) {
             final Health.Response health = awaitSnapshot(i);
-            out.println("  node " + members.get(i).memberId() + ": " + text(health, before[i]));
-            out.flush();
+            lines.accept("  node " + members.get(i).memberId() + ": " + text(health, before[i]));
             isMissing |= health.code() != 0 && count(health) <= before[i];
             completed += count(health) > Math.max(0, before[i]) ? 1 : 0;
         }

@@ -342,6 +342,7 @@ public final class PreflightCommand extends ClusterCommand
             new RedisCheck(findings).run(redis.address(data), parts.contains(HostProcess.MARKET_DATA));
         }
         if (parts.contains(HostProcess.LEDGER)) {
+            new LedgerLayoutCheck(findings).run(postgres.connections(data, "preflight"));
             if (decoin.isOn()) {
                 new DecoinCheck(findings).run(decoin.nodeUrl());
             } else if (!decoin.isSet()) {

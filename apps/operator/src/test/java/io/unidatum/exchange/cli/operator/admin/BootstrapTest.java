@@ -1,11 +1,8 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.cli.memory.CapacityProfile;
-import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.OperatorSettings;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
@@ -22,32 +19,41 @@ class BootstrapTest {
     }
 
     @Test
-    void shouldLeaveTheNewestEncodingVersionToTheOperatorOfAnOlderExchange() {
+    void shouldCompleteASetupThatEndedAfterTheGenesis() {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
-            cluster.bootstrap(1, 5);
-            final Bootstrap bootstrap = new Bootstrap(
-                    cluster.operatorKey(),
-                    CommandLine.populateCommand(new OperatorSettings()),
-                    cluster.members(),
-                    "127.0.0.1");
-            final Runnable repeat = () -> bootstrap.run(null, null, null, null, false, TimeUnit.MINUTES.toNanos(1));
-
-            repeat.run();
-
             try (TestSession operator = cluster.connect(cluster.operatorKey())) {
-                // A version cannot be lowered, so this is rejected if the repeated setup has raised it above 6.
-                ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(6));
-                ExchangeTestCluster.accept(operator, TestCommands.setEncodingVersion(Bootstrap.ENCODING_VERSION));
+                ExchangeTestCluster.accept(
+                        operator, TestCommands.genesis(cluster.operatorKey().publicKey(), 0, 0));
             }
-            await().until(() -> Health.of(cluster.members().get(0).status())
-                            .body()
-                            .path("encodingVersion")
-                            .asInt()
-                    == Bootstrap.ENCODING_VERSION);
-            assertThatCode(repeat::run).doesNotThrowAnyException();
+
+            setUp(cluster);
+
+            assertThat(ClusterCapacity.read(cluster.members(), 0).encodingVersion())
+                    .isEqualTo(EncodingVersions.LAST);
+        }
+    }
+
+    @Test
+    void shouldLeaveTheNewestEncodingVersionToTheOperatorOfAnExistingExchange() {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(1, EncodingVersions.MIN_SERVED);
+
+            setUp(cluster);
+
+            assertThat(ClusterCapacity.read(cluster.members(), 0).encodingVersion())
+                    .isEqualTo(EncodingVersions.MIN_SERVED);
             assertThat(ClusterCapacity.read(cluster.members(), 0).facts().limits())
                     .as("a setup that was interrupted before the limits is completed")
                     .isEqualTo(CapacityProfile.SMALL.limits());
         }
+    }
+
+    private static void setUp(final ExchangeTestCluster cluster) {
+        new Bootstrap(
+                        cluster.operatorKey(),
+                        CommandLine.populateCommand(new OperatorSettings()),
+                        cluster.members(),
+                        "127.0.0.1")
+                .run(null, null, null, null, false, TimeUnit.MINUTES.toNanos(1));
     }
 }

@@ -109,15 +109,19 @@ class UpgradeCheckTest {
     }
 
     @Test
-    void shouldAdviseAStopForANodeThatIsTooOldEvenIfItKnowsTheVersion() throws IOException {
+    void shouldAdviseAStopForAnOlderBuildOrOneAtAVersionThatIsNotServed() throws IOException {
         final int limit = UpgradeWindow.MIN_KNOWN_VERSION;
-        final List<MemberEndpoints> tooOld = node(Map.of("encodingVersion", 5, "knownEncodingVersion", limit - 1));
-        final List<MemberEndpoints> recent = node(Map.of("encodingVersion", 5, "knownEncodingVersion", limit));
 
-        assertThatThrownBy(() -> KnownVersions.require(tooOld, 6))
-                .isInstanceOf(UserError.class)
-                .hasMessageContaining(UpgradeWindow.ADVICE);
-        assertThat(KnownVersions.require(recent, 6)).isEqualTo(5);
+        for (final int known : List.of(limit - 1, limit)) {
+            final List<MemberEndpoints> old = node(Map.of("encodingVersion", limit - 1, "knownEncodingVersion", known));
+            assertThatThrownBy(() -> KnownVersions.require(old, limit))
+                    .isInstanceOf(UserError.class)
+                    .hasMessageContaining(UpgradeWindow.ADVICE);
+        }
+        assertThat(KnownVersions.require(node(Map.of("encodingVersion", limit, "knownEncodingVersion", limit)), limit))
+                .isEqualTo(limit);
+        assertThat(KnownVersions.require(node(Map.of("encodingVersion", 5, "knownEncodingVersion", limit + 1)), limit))
+                .isEqualTo(5);
     }
 
     private static void assertNeedsForce(final UpgradeCheck check, final String doubt) {
