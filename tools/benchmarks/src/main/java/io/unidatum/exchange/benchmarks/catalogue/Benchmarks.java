@@ -77,7 +77,7 @@ public final class Benchmarks implements TaskCatalogue {
                         WARMUPS      warm-up turns before them; default: 3
                         COMMANDS     commands per turn; default: 2000000
                         ROUNDS       JVMs per build; default: 1
-                        FROM         a commit from 0.4.0 on, or a distribution's folder: that build and this one
+                        FROM         a commit from 0.5.0 on, or a distribution's folder: that build and this one
                                      alternate; none: this build alone. The defaults are then ROUNDS=3, TURNS=3
                                      and COMMANDS=400000, except in sustained
                         ENCODING     the highest encoding version to switch on; default: each build's newest
@@ -142,7 +142,7 @@ public final class Benchmarks implements TaskCatalogue {
                         FOLDER        folder for the nodes' data; default: a temporary one
                         SATURATED     commands per second of which half offers half; default: the better of batch20 and
                                       batch64 in the same turn, which with FROM is the earlier build's
-                        FROM          a commit from 0.4.0 on, or a distribution's folder: instead of the echo, that
+                        FROM          a commit from 0.5.0 on, or a distribution's folder: instead of the echo, that
                                       build and this one take turns; none: this build alone. The defaults are then
                                       FILE_SYNC_LEVEL=1, MEMBERS=3, TURNS=3, WARMUP_S=24, DURATION_S=2 and
                                       PART=batch20,batch64,window,half,single
@@ -187,7 +187,7 @@ public final class Benchmarks implements TaskCatalogue {
                                      FILE_SYNC_LEVEL=1; none: this build alone. The parts are then rest64, lone, idle
                                      and binary, and the defaults TURNS=3, WARMUP_S=55, DURATION_S=10 and TRADES=50;
                                      SESSIONS counts pairs. The part commit, from a trade's commit to a subscriber,
-                                     runs only if it is named, and needs a build from 0.4.0 on
+                                     runs only if it is named, and needs a build from 0.5.0 on
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
@@ -273,7 +273,7 @@ public final class Benchmarks implements TaskCatalogue {
                         STAGES               above 1: each load is repeated this often in the growing database, with a
                                              checkpoint in each turn, and copy is skipped; default: 1
                         COMMANDS_PER_SECOND  commands generated in advance for each saturated second; default: 100000
-                        FROM                 a commit from 0.4.0 on, or a distribution's folder: that build and
+                        FROM                 a commit from 0.5.0 on, or a distribution's folder: that build and
                                              this one take turns; default: none
                         BATCH_ROWS           rows at which a batch takes no more commands; default: as the adapter
                         ENCODING             the highest encoding version to switch on; default: each build's newest
@@ -335,7 +335,7 @@ public final class Benchmarks implements TaskCatalogue {
                                    all; default: all
                         DURATION_S seconds to measure pooled and slow for; default: 60
                         TURNS      turns into which these seconds are divided; default: 1
-                        FROM       a commit from 0.4.0 on, or a distribution's folder: that build and this one
+                        FROM       a commit from 0.5.0 on, or a distribution's folder: that build and this one
                                    take turns; default: none
                         WALLETS    pooled custody wallets; default: 8, as CUSTODY_WALLETS
                         WARMUP     seconds of warm-up before the first turn; default: 20
@@ -379,7 +379,7 @@ public final class Benchmarks implements TaskCatalogue {
                         "page",
                         "The main benchmarks in turn; writes their page of the manual, sizing and the README's figures",
                         """
-                        FROM    a commit from 0.4.0 on, or a distribution's folder, to compare with; default: none
+                        FROM    a commit from 0.5.0 on, or a distribution's folder, to compare with; default: none
                         RUN     folder for each step's output; steps that are complete there are not measured again;
                                 default: target/benchmarks/COMMIT
                         FOLDER  folder for all data, on the disk to measure; default: a temporary one

@@ -106,8 +106,6 @@ public final class LedgerBenchmark {
 
     private Turns start(final Contender contender) throws IOException {
         return new BuildProgram(contender, MeasuredLedgerProgram.class, settings)
-                // Version 0.4.0 would otherwise run an idle companion, and a connection pool for it.
-                .with("SETTLEMENT", "no")
                 .startWithPostgres("ledger", OPTIONS, contender.cleanup().folder(settings, "bench-ledger"));
     }
 }

@@ -150,7 +150,7 @@ class BuildRunnerTest {
             assertThat(BuildRunner.Access.PROTOCOLS.locate(from, cleanup).home())
                     .isEqualTo(folder);
             assertThatThrownBy(() -> BuildRunner.Access.CLASSES.locate(from, cleanup))
-                    .hasMessageContaining("Name version 0.4.0 or later");
+                    .hasMessageContaining("Name version 0.5.0 or later");
         }
     }
 
