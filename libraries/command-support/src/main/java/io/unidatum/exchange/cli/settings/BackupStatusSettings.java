@@ -5,14 +5,15 @@ import io.unidatum.exchange.runtime.settings.Setting;
 import java.util.List;
 import java.util.Optional;
 
-/** Settings for the address at which {@code status} asks the scheduled backups. Read-only after parsing. */
+/** Settings for the address of the scheduled backups. Read-only after parsing. */
 public final class BackupStatusSettings extends SettingGroup {
     @Setting(
             name = "BACKUP_STATUS",
             label = "HOST:PORT",
             allowed = "HOST:PORT, or none",
-            text = "Where `backups` serves /health, for `status` on hosts. Not set: on this machine. `none`: backups "
-                    + "are made and watched by other means")
+            text =
+                    "Where `backups` serves /health, for `status` and `upgrade`. Not set: on this machine. `none`: backups "
+                            + "are made and watched by other means")
     private Endpoints backups;
 
     /** A list of endpoints, or the word {@code none} for an empty one. */
