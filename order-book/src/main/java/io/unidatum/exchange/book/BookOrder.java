@@ -29,29 +29,6 @@ public class BookOrder extends QueueNode {
     boolean guarded;
 
     /**
-     * Prefetches the order's neighbours, which removing the order will modify. Call this early so that the
-     * loads overlap with other work.
-     *
-     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
-     */
-    public final long touch() {
-        return isResting() ? storage.next(previous) + storage.previous(next) : leaves;
-    }
-
-    /**
-     * Prefetches the ladder and trie leaf, which removing the order may modify. Call {@link #touch} first.
-     *
-     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
-     */
-    public final long touchBook() {
-        if (!isResting()) {
-            return leaves;
-        }
-        final PriceLevel own = storage.pools.level(level);
-        return own.ladder.quantity() + own.leaf.bitmap;
-    }
-
-    /**
      * Initialises the order before it is placed. By default it is fully visible, is not guarded, and uses
      * {@link Prevention#CANCEL_NEWEST}.
      *

@@ -232,15 +232,6 @@ public final class MatchingBook<T extends BookOrder> {
         return core.withdrawn(side);
     }
 
-    /**
-     * Prefetches both sides of the book; see {@link BookLookahead}.
-     *
-     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
-     */
-    public long touch() {
-        return core.openQuantity(BookSide.BUY) + core.openQuantity(BookSide.SELL);
-    }
-
     IndexedBook core() {
         return core;
     }

@@ -47,13 +47,4 @@ public final class PriceLevel extends QueueNode implements BookLevel {
     public BookOrder first() {
         return ((ObjectOrders<?>) ladder.orders()).get(first);
     }
-
-    /**
-     * Prefetches the last order in the queue, which an append will modify. See {@link BookOrder#touch}.
-     *
-     * @return a value derived from the loads, so that the JIT compiler cannot eliminate them.
-     */
-    public long touch() {
-        return ladder.orders().next(last);
-    }
 }
