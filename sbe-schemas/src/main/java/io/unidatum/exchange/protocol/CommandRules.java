@@ -43,7 +43,7 @@ public final class CommandRules {
 
     private CommandRules() {}
 
-    /** Whether commands with this template id are allowed in a batch. A mass quote needs encoding version 11 there. */
+    /** Whether commands with this template id are allowed in a batch. */
     public static boolean mayBeInBatch(final int templateId) {
         return switch (templateId) {
             case NewOrderDecoder.TEMPLATE_ID,

@@ -22,7 +22,7 @@ public final class ValidUntil {
     private ValidUntil() {}
 
     /**
-     * Encodes when a request was made and for how long it is valid, which needs encoding version 12. The cluster
+     * Encodes when a request was made and for how long it is valid. The cluster
      * remembers such a request for {@link ProtocolLimits#RETRY_PERIOD_NS} beyond its deadline. The times travel in
      * validUntil because that is the one field in which a retry may differ from the first attempt.
      *

@@ -129,7 +129,7 @@ public final class BinaryClient implements AutoCloseable {
      * had been submitted consecutively.
      *
      * @param commands contiguous NewOrder, CancelOrder, AmendOrder, NewOco and MassQuote messages, each with its SBE
-     *     header. Mass quotes need encoding version 11.
+     *     header.
      * @param offset of the first message.
      * @param length the total length in bytes, at most {@link CommandRules#MAX_BATCH_LENGTH}.
      * @param timeoutNs as for a single command.

@@ -33,7 +33,7 @@ public interface BinaryQueryListener {
     /**
      * Ends a query without a result. Discard any items that were delivered.
      *
-     * @param code the gateway's reject code; COMMAND_NOT_ALLOWED if the gateway is too old for queries; NULL_VAL if the
+     * @param code the gateway's reject code; NULL_VAL if the
      *     query timed out, the connection broke within the result, or the client was closed.
      */
     void onFailure(RejectCode code);

@@ -57,9 +57,7 @@ final class Connector implements AutoCloseable {
                 throw new IOException("the client is closed");
             }
             final LogonAcceptedDecoder accepted = handshake.logOn(wire, connectionId, fencingToken, eventsAfter);
-            if (accepted.actingVersion() >= LogonAcceptedDecoder.fencingTokenSinceVersion()) {
-                fencingToken = accepted.fencingToken();
-            }
+            fencingToken = accepted.fencingToken();
             wire.disableReadTimeout();
             return new Session(gateway, wire, accepted, eventsAfter);
         } catch (final IOException | RuntimeException ex) {

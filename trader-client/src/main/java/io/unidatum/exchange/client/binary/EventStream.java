@@ -145,10 +145,10 @@ final class EventStream {
     }
 
     private long fillsMissingAfter(final EventsStartDecoder event) {
-        if (owedAfter > 0 && event.actingVersion() >= EventsStartDecoder.fillsMissingAfterSinceVersion()) {
+        if (owedAfter > 0) {
             return event.fillsMissingAfter();
         }
-        // The gateway is too old to replay fills before a snapshot, or was not asked to.
+        // The gateway was not asked to replay fills before the snapshot.
         return event.sequence() == position ? 0 : position;
     }
 

@@ -21,6 +21,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Handshake {
     private static final int BLOCK = SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH;
 
+    /** The session schema of release 0.6.0. The client relies on all its messages and fields. */
+    static final int MIN_SCHEMA_VERSION = 4;
+
     private final BinaryClientContext ctx;
     private final SecureRandom random = new SecureRandom();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -60,6 +63,9 @@ final class Handshake {
         expect(wire, LogonAcceptedDecoder.TEMPLATE_ID, "LogonAccepted");
         isInDoubt = false;
         final LogonAcceptedDecoder accepted = new LogonAcceptedDecoder().wrapAndApplyHeader(wire.message(), 0, header);
+        if (accepted.actingVersion() < MIN_SCHEMA_VERSION) {
+            throw new IOException("the gateway is older than release 0.6.0: use the client of its release");
+        }
         if (ctx.apiKeyId() != 0) {
             final byte[] proof = bytes(wire.message(), accepted.offset() + LogonAcceptedDecoder.proofEncodingOffset());
             if (!MessageDigest.isEqual(proof, SessionSignature.ofAcceptance(ctx.secret(), clientNonce, serverNonce))) {

@@ -7,9 +7,6 @@ import java.util.concurrent.TimeUnit;
  * Guarded by the client's lock.
  */
 final class Numbering {
-    /** The first version of the session schema that has the Numbered message. */
-    static final int SCHEMA_VERSION = 2;
-
     /** The interval between requests for an epoch while the exchange gives none. */
     static final long REQUEST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -17,7 +14,6 @@ final class Numbering {
     private final int windowSize;
     private final long patienceNs;
 
-    private boolean isSupported;
     private boolean isSuspended;
     private long epoch;
     private long highestNumber;
@@ -65,19 +61,18 @@ final class Numbering {
 
     /** Whether new commands should wait, because an epoch is expected soon. */
     boolean isAwaited(final long nowNs) {
-        return isSupported && epoch == 0 && nowNs - awaitedUntilNs < 0;
+        return isWanted && epoch == 0 && nowNs - awaitedUntilNs < 0;
     }
 
-    void onLoggedOn(final int schemaVersion, final long nowNs) {
-        isSupported = isWanted && schemaVersion >= SCHEMA_VERSION;
+    void onLoggedOn(final long nowNs) {
         isSuspended = false;
-        if (!isSupported || epoch == 0) {
+        if (epoch == 0) {
             leaveEpoch(nowNs);
         }
     }
 
     boolean isRequestDue(final long nowNs) {
-        return isSupported && epoch == 0 && nowNs - nextRequestNs >= 0;
+        return isWanted && epoch == 0 && nowNs - nextRequestNs >= 0;
     }
 
     /** Returns a framed OpenSender, which the caller must write. */

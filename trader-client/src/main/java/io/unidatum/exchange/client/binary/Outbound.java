@@ -78,10 +78,10 @@ final class Outbound {
     }
 
     /** Resends the in-flight commands before any new command can be sent. */
-    void onLoggedOn(final int schemaVersion, final long nowNs) {
+    void onLoggedOn(final long nowNs) {
         isLoggedOn = true;
         written.clear();
-        numbering.onLoggedOn(schemaVersion, nowNs);
+        numbering.onLoggedOn(nowNs);
         for (final InFlightCommand flight : flights.all()) {
             if (flight.copies > 0) {
                 flight.copies++;

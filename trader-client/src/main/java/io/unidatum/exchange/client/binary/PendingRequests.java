@@ -95,8 +95,8 @@ final class PendingRequests {
             if (isClosed) {
                 return;
             }
-            outbound.onLoggedOn(accepted.actingVersion(), System.nanoTime());
-            queries.onLoggedOn(accepted.actingVersion(), System.nanoTime());
+            outbound.onLoggedOn(System.nanoTime());
+            queries.onLoggedOn(System.nanoTime());
         } finally {
             lock.unlock();
         }
@@ -149,7 +149,6 @@ final class PendingRequests {
         }
         final List<InFlightCommand> expired;
         final List<BinaryQueryListener> unanswered;
-        final RejectCode code;
         try {
             if (wire != null && nowNs - nextHeartbeatNs >= 0) {
                 nextHeartbeatNs = nowNs + TimeUnit.MILLISECONDS.toNanos(ctx.heartbeatIntervalMs());
@@ -158,12 +157,11 @@ final class PendingRequests {
             outbound.onTick(nowNs);
             expired = flights.removeExpired(nowNs);
             unanswered = queries.onTick(nowNs);
-            code = queries.isUnsupported() ? RejectCode.COMMAND_NOT_ALLOWED : RejectCode.NULL_VAL;
         } finally {
             lock.unlock();
         }
         expired.forEach(PendingRequests::fail);
-        unanswered.forEach(listener -> listener.onFailure(code));
+        unanswered.forEach(listener -> listener.onFailure(RejectCode.NULL_VAL));
     }
 
     void onOutcome(final CommandOutcomeDecoder outcome) {

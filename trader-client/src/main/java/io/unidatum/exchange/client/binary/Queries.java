@@ -12,9 +12,6 @@ import java.util.function.Predicate;
  * it is simply sent again after each logon. Guarded by the client's lock.
  */
 final class Queries {
-    /** The first version of the session schema that has queries. */
-    static final int SCHEMA_VERSION = 3;
-
     /** A gateway takes eight at a time, one of which is kept for the subscription. */
     static final int MAX_IN_FLIGHT = 7;
 
@@ -25,7 +22,6 @@ final class Queries {
     private final boolean isSubscriber;
 
     private boolean isLoggedOn;
-    private boolean isSupported;
     private boolean needsSubscription;
     private long nextSubscriptionNs;
     private InFlightCommand.Key subscription;
@@ -44,30 +40,22 @@ final class Queries {
             return false;
         }
         queries.put(query.key(), query);
-        if (isLoggedOn && isSupported) {
+        if (isLoggedOn) {
             wire.accept(query.frame());
         }
         return true;
     }
 
-    void onLoggedOn(final int schemaVersion, final long nowNs) {
+    void onLoggedOn(final long nowNs) {
         isLoggedOn = true;
-        isSupported = schemaVersion >= SCHEMA_VERSION;
-        needsSubscription = isSubscriber && isSupported;
+        needsSubscription = isSubscriber;
         nextSubscriptionNs = nowNs;
         subscribeIfDue(nowNs);
-        if (isSupported) {
-            queries.values().forEach(query -> wire.accept(query.frame()));
-        }
+        queries.values().forEach(query -> wire.accept(query.frame()));
     }
 
     void onDisconnected() {
         isLoggedOn = false;
-    }
-
-    /** Whether the gateway would end the session if it got a query. */
-    boolean isUnsupported() {
-        return isLoggedOn && !isSupported;
     }
 
     /** Removes a query whose result begins, and returns its listener; null for the subscription or an expired query. */
@@ -85,10 +73,10 @@ final class Queries {
         return onResult(key);
     }
 
-    /** Removes the queries that have timed out or that the gateway cannot answer, and returns their listeners. */
+    /** Removes the queries that have timed out, and returns their listeners. */
     List<BinaryQueryListener> onTick(final long nowNs) {
         subscribeIfDue(nowNs);
-        return queries.isEmpty() ? List.of() : removeIf(query -> isUnsupported() || query.deadlineNs() - nowNs <= 0);
+        return queries.isEmpty() ? List.of() : removeIf(query -> query.deadlineNs() - nowNs <= 0);
     }
 
     List<BinaryQueryListener> removeAll() {

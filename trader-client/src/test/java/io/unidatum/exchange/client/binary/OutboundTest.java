@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /** Tests what a numbering client writes. "a 7/1" stands for the command named a, as number 1 of epoch 7. */
 class OutboundTest {
     private static final int WINDOW = 4;
-    private static final int OLDER_SCHEMA = Numbering.SCHEMA_VERSION - 1;
 
     private final BinaryClientContext ctx =
             new BinaryClientContext().numberCommands(true).windowSize(WINDOW);
@@ -225,19 +224,8 @@ class OutboundTest {
         assertWritten("a 7/1", "b 7/2", "a 7/1");
     }
 
-    @Test
-    void shouldNeverSendANumberedCommandToAnOlderGatewayNorAfterIt() {
-        open(7);
-        submit(order('a'));
-        outbound.onLoggedOn(OLDER_SCHEMA, nowNs);
-        submit(cancel('b'));
-        logOn();
-
-        assertWritten("a 7/1", "b", "b", "open");
-    }
-
     private void logOn() {
-        outbound.onLoggedOn(Numbering.SCHEMA_VERSION, nowNs);
+        outbound.onLoggedOn(nowNs);
     }
 
     private void open(final long epoch) {

@@ -130,17 +130,22 @@ class PendingRequestsTest extends ScriptedFixture {
     }
 
     @Test
-    void shouldBoundItsQueriesAndSendNoneToAnOlderGateway() throws Exception {
+    void shouldBoundItsQueries() throws Exception {
         launch(ctx.followReferenceData(true));
         for (int i = 0; i < Queries.MAX_IN_FLIGHT; i++) {
             assertThat(client.queryReferenceData(TIMEOUT_NS, heard)).isTrue();
         }
         assertThat(client.queryBalances(TIMEOUT_NS, heard)).isFalse();
+    }
 
-        final Session older = first.awaitLogon().accept(RELEASED_SCHEMA);
-        heard.expect("failed COMMAND_NOT_ALLOWED");
+    @Test
+    void shouldLeaveAGatewayThatIsTooOld() throws Exception {
+        launch(ctx);
         submit(CommandEncoder::massCancel);
-        older.expect(new MassCancelDecoder());
+
+        first.awaitLogon().accept(Handshake.MIN_SCHEMA_VERSION - 1);
+
+        second.logOn().expect(new MassCancelDecoder());
     }
 
     @Test

@@ -79,16 +79,6 @@ class ResumeTest extends ScriptedFixture {
     }
 
     @Test
-    void shouldKnowThatAnOlderGatewaysSnapshotComesWithoutFills() throws Exception {
-        launch(ctx);
-        final Session session = first.awaitLogon().accept(RELEASED_SCHEMA);
-        start(session, StreamKind.SNAPSHOT, 500, 0);
-        through(session, 500);
-
-        heard.expect("missing 100 to 500", "SNAPSHOT 500", "through 500");
-    }
-
-    @Test
     void shouldMissNothingBeforeItsFirstSnapshot() throws Exception {
         final Session session = logOn(ctx.eventsAfter(0));
         start(session, StreamKind.SNAPSHOT, 500, 0);

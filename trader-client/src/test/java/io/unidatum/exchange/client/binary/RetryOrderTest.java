@@ -38,7 +38,7 @@ class RetryOrderTest {
     @BeforeEach
     void logOn() {
         written.clear();
-        outbound.onLoggedOn(Numbering.SCHEMA_VERSION, nowNs);
+        outbound.onLoggedOn(nowNs);
     }
 
     @Test

@@ -11,9 +11,6 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class ScriptedFixture {
     static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(25);
 
-    /** The version of the session schema in release 0.3.0. */
-    static final int RELEASED_SCHEMA = 1;
-
     final Heard heard = new Heard();
     ScriptedGateway first;
     ScriptedGateway second;
