@@ -284,7 +284,7 @@ components:
             channels: {type: array, items: {type: string}}
             connection_id: {type: string, description: "What the signature of auth covers"}
             heartbeat_seconds: {type: number}
-            timestamp_window_ms: {type: integer, description: "How long an order is valid after its timestamp. A gateway that omits this refuses that field"}
+            timestamp_window_ms: {type: integer, description: "How long an order is valid after its timestamp"}
             development_mode: {type: boolean}
             simulated_traders: {type: boolean, description: Present only on a development exchange with simulated traders}
             version: {type: string}

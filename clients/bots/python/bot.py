@@ -10,7 +10,7 @@ from typing import Any
 # The SDK's session runs from its sources, so the examples need no installation. An installed SDK comes first.
 sys.path.append(str(Path(__file__).resolve().parents[2] / "python" / "src"))
 
-from unidatum.session import ExchangeError as ExchangeError
+from unidatum.errors import ExchangeError as ExchangeError
 from unidatum.session import Session as Session
 
 Json = dict[str, Any]

@@ -37,9 +37,6 @@ class CompatibilityTest(unittest.TestCase):
                 self.assertEqual(asyncio.run(AsyncClient(url).list_fills()), page)
 
     def test_imports_without_httpx(self) -> None:
-        program = (
-            "import sys; sys.modules['httpx'] = None; from unidatum import *; "
-            "from unidatum.session import MAX_ATTEMPTS, MAX_RETRY_SECONDS, ExchangeError, Session, back_off"
-        )
+        program = "import sys; sys.modules['httpx'] = None; from unidatum import *; import unidatum.session"
         result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=120)
         self.assertEqual(result.returncode, 0, result.stderr)

@@ -85,8 +85,8 @@ class DeadlineTest(unittest.TestCase):
         self.assertEqual(self.attempts, [("DELETE", -60), ("DELETE", 0)])
 
     def test_fails_with_both_counts_if_a_delayed_cancel_has_spared_orders(self) -> None:
-        from_older_gateway: Reply = (200, {"cancelled_orders": 1, "spared_orders": 2})
-        for reply in SPARED, from_older_gateway:
+        from_release_0_6: Reply = (200, {"cancelled_orders": 1, "spared_orders": 2})
+        for reply in SPARED, from_release_0_6:
             self.after(11, reply)
             with self.assertRaisesRegex(ExchangeError, "^STALE_TIMESTAMP") as raised:
                 self.client.cancel_all_orders(symbol=SYMBOL)
@@ -113,10 +113,16 @@ class DeadlineTest(unittest.TestCase):
         self.after(30, (200, {"results": [{"status": 503, "error": {"code": "EXPIRED_COMMAND"}}]}))
         self.assertEqual(self.client.send_batch(orders=[BID])["results"][0]["status"], 504)
 
-    def test_retries_a_cancel_with_its_first_time_unless_an_older_gateway_refuses_that(self) -> None:
+    def test_retries_a_cancel_with_its_first_time(self) -> None:
         self.after(11, LOST)
+        self.after(0, DONE)
         self.client.cancel_all_orders(symbol=SYMBOL)
-        self.assertEqual(self.attempts, [("DELETE", 0), ("DELETE", 0), ("DELETE", 11)])
+        self.assertEqual(self.attempts, [("DELETE", 0), ("DELETE", 0)])
+
+    def test_gives_a_late_kill_switch_a_new_time(self) -> None:
+        self.after(11, LOST)
+        self.client.kill_switch()
+        self.assertEqual(self.attempts, [("POST", 0), ("POST", 0), ("POST", 11)])
 
     def test_keeps_an_order_behind_the_retry_of_an_earlier_cancel(self) -> None:
         on_the_way, is_decided = threading.Event(), threading.Event()

@@ -102,7 +102,7 @@ export class Request {
     this.inDoubt ||= this.changes && error.status >= 500 && error.status !== 503;
     if (this.#wasLate(error)) {
       if (!this.effect.isCancel) return Infinity;
-      // Older gateways refuse a late cancel, and it must still cancel.
+      // Gateways refuse a late kill switch or cancel of a withdrawal, and it must still take effect.
       this.stamped = new Moment();
     }
     const mayPass = error.transient || error.code === STALE;

@@ -80,8 +80,8 @@ describe("the time of a request", () => {
 
   it("fails a delayed cancel that has spared orders, with both counts", async (test) => {
     const { world, client } = await timed(test);
-    const fromOlderGateway: Reply = [200, { cancelled_orders: 1, spared_orders: 2 }];
-    for (const reply of [SPARED, fromOlderGateway]) {
+    const fromRelease06: Reply = [200, { cancelled_orders: 1, spared_orders: 2 }];
+    for (const reply of [SPARED, fromRelease06]) {
       world.steps.push([11, reply]);
       await assert.rejects(client.cancelAllOrders({ symbol }), { code: "STALE_TIMESTAMP", cancelledOrders: 1, sparedOrders: 2 });
     }
@@ -112,11 +112,18 @@ describe("the time of a request", () => {
     assert.equal((await client.sendBatch({ orders: [bid] })).results[0].status, 504);
   });
 
-  it("stays the same for a cancel's retry, unless an older gateway refuses that", async (test) => {
+  it("stays the same for a cancel's retry", async (test) => {
+    const { world, client } = await timed(test);
+    world.steps.push([11, LOST], [0, DONE]);
+    await client.cancelAllOrders({ symbol });
+    assert.deepEqual(world.attempts, ["DELETE 0", "DELETE 0"]);
+  });
+
+  it("is renewed for a kill switch that was refused as late", async (test) => {
     const { world, client } = await timed(test);
     world.steps.push([11, LOST]);
-    await client.cancelAllOrders({ symbol });
-    assert.deepEqual(world.attempts, ["DELETE 0", "DELETE 0", "DELETE 11"]);
+    await client.killSwitch();
+    assert.deepEqual(world.attempts, ["POST 0", "POST 0", "POST 11"]);
   });
 
   it("is that of the call for an order that waits behind the retry of an earlier cancel", async (test) => {

@@ -936,7 +936,7 @@ export default class unidatum extends Exchange {
 
     parseMassCancel (response): Order[] {
         if (this.safeInteger (response, 'spared_orders', 0) > 0) {
-            // an older gateway reports this as a success
+            // a gateway of 0.6.0 reports this as a success
             this.options['timeDifferenceLoadedAt'] = 0;
             throw new InvalidNonce (this.id + ' ' + this.json (response));
         }
@@ -1358,7 +1358,7 @@ export default class unidatum extends Exchange {
                 throw e;
             }
         }
-        // the clock was wrong, or an older gateway has refused a late cancel
+        // the clock was wrong, or a read or a cancel came too late
         this.options['changes'][key]['attempts'] = 0;
         await this.checkTimeDifference ();
         return await this.fetch2 (path, api, method, params, config);

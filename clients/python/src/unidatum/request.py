@@ -98,7 +98,7 @@ class Request:
         if self._was_late(error):
             if not self.effect.is_cancel:
                 return None
-            # Older gateways refuse a late cancel, and it must still cancel.
+            # Gateways refuse a late kill switch or cancel of a withdrawal, and it must still take effect.
             self.stamped = Moment()
         if not error.transient and error.code != STALE or self._in_doubt and not self._repeatable:
             return None

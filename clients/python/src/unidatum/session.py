@@ -15,10 +15,7 @@ from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
 from .dialer import HttpConnection, HttpsConnection
 from .errors import ExchangeError
 from .operation_options import options_for
-from .request import MAX_ATTEMPTS, MAX_RETRY_SECONDS, Request, back_off
-
-# Programs import all of these from this module.
-__all__ = ["MAX_ATTEMPTS", "MAX_IDLE_SECONDS", "MAX_RETRY_SECONDS", "ExchangeError", "Session", "back_off"]
+from .request import Request
 
 
 class Closeable(Protocol):

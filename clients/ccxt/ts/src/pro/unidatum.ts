@@ -307,8 +307,6 @@ export default class unidatum extends unidatumRest {
     handleWelcome (client: Client, message) {
         const connectionId = this.safeString (message, 'connection_id');
         client.subscriptions['connectionId'] = connectionId;
-        // older gateways refuse an order that has a timestamp
-        client.subscriptions['takesTimestamps'] = ('timestamp_window_ms' in message);
         client.resolve (connectionId, 'welcome');
     }
 
@@ -441,15 +439,11 @@ export default class unidatum extends unidatumRest {
     async attemptWs (request: Dict, askedAt: number) {
         await this.authenticate ();
         const url = this.wsUrl ();
-        const client = this.client (url);
         const messageHash = this.uuid ();
-        const message: Dict = { 'id': messageHash };
-        if (this.safeBool (client.subscriptions, 'takesTimestamps', false)) {
-            // an order ages while it waits for the connection; a cancel must cover the orders that waited with it
-            const isCancel = (request['type'] === 'cancel') || (request['type'] === 'cancel_all');
-            const time = isCancel ? this.milliseconds () : askedAt;
-            message['timestamp'] = time - this.options['timeDifference'];
-        }
+        // an order ages while it waits for the connection; a cancel must cover the orders that waited with it
+        const isCancel = (request['type'] === 'cancel') || (request['type'] === 'cancel_all');
+        const time = isCancel ? this.milliseconds () : askedAt;
+        const message: Dict = { 'id': messageHash, 'timestamp': time - this.options['timeDifference'] };
         return await this.watch (url, messageHash, this.extend (message, request), messageHash);
     }
 
