@@ -117,8 +117,8 @@ export class Api {
           throw error;
         }
         await new Promise((resolve) => setTimeout(resolve, pauseMs));
-        // With its first time, a late cancel spares the orders placed after it. Older gateways refuse it instead.
-        if (!isCancel || wasLate) {
+        // With its first time, a late cancel spares the orders placed after it.
+        if (!isCancel) {
           stamped = new Moment();
         }
         // Whoever has come in the meantime did not ask for this.

@@ -1,7 +1,7 @@
 // Files for accountants. A plain link could not say who asks.
 
 import { h, notify } from './dom.js';
-import { askFor, isReversed, localZone, periodOf, queryOf } from './period.js';
+import { isReversed, localZone, periodOf, queryOf } from './period.js';
 import { request } from './request.js';
 import { t } from './texts.js';
 
@@ -13,11 +13,10 @@ export async function download(session, file, period, more) {
   if (isReversed(period)) {
     throw new Error(t`The first day is after the last day.`);
   }
-  const content = await askFor(period, async (bounds) => {
-    const path = `/api/v1/account/${file}.csv?${queryOf({ ...bounds, zone: localZone(), ...more })}`;
-    const headers = await session.headers('GET', path, '');
-    return request(path, { headers, timeoutMs: TIMEOUT_MS, read: (response) => response.blob() });
-  });
+  const { from, through } = period;
+  const path = `/api/v1/account/${file}.csv?${queryOf({ zone: localZone(), from, through, ...more })}`;
+  const headers = await session.headers('GET', path, '');
+  const content = await request(path, { headers, timeoutMs: TIMEOUT_MS, read: (response) => response.blob() });
   save(content, fileName(file, period));
 }
 

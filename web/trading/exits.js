@@ -4,7 +4,6 @@ import { larger, smaller, units } from './decimal.js';
 
 /** @typedef {import('./types.js').Order} Order */
 /** @typedef {Map<string | undefined, Order>} OpenOrders */
-/** @typedef {Record<string, unknown>} Fields */
 
 /** The options with which a stop lasts until it has traded its quantity. */
 export const PERSISTENT = { persistent: true, keep_on_disconnect: true };
@@ -17,22 +16,6 @@ export const hasTrigger = (order) => Boolean(order.stop_price) && !order.trigger
 
 /** @type {(order: Order) => boolean} Whether the order is an entry whose rest was cancelled because of an exit. */
 export const isEndedByExit = (order) => order.cancel_reason === 'oto' && !order.entry_order_id;
-
-/**
- * Rewrites a request for an exchange that has not switched persistent stops on yet.
- *
- * @param {Fields & {stop_loss?: Fields, take_profit?: Fields}} body
- * @returns {Fields | null} null if the request has no such stop.
- */
-export function withoutPersistence({ persistent, keep_on_disconnect: _keep, ...body }) {
-  const { stop_loss: loss, take_profit: profit } = body;
-  if (!loss) {
-    return persistent ? body : null;
-  }
-  // The first partial fill of a limit order would cancel the whole stop-loss.
-  const triggered = profit && { take_profit: { stop_price: profit.price } };
-  return { ...body, stop_loss: { stop_price: loss.stop_price }, ...triggered };
-}
 
 /**
  * Returns the fields of an open order that the exchange lets its owner change. It also refuses to move an OCO

@@ -33,9 +33,9 @@ export class Market extends Source {
     });
     stream.on('orderbook', (message) => this.takeBook(message));
     stream.on('trades', (message) => this.takeTrades(message));
-    // Markets may have changed while there was no connection. Older gateways do not say what has changed.
+    // Markets may have changed while there was no connection.
     stream.on('welcome', () => this.load());
-    stream.on('symbols', ({ changed }) => (changed && !this.isLoading ? this.takeTerms(changed) : this.load()));
+    stream.on('symbols', ({ changed }) => (this.isLoading ? this.load() : this.takeTerms(changed)));
     stream.on('state', () => {
       if (stream.state === 'offline') {
         this.book.isPresent = false;
@@ -49,8 +49,7 @@ export class Market extends Source {
     const load = ++this.loads;
     this.isLoading = true;
     this.loadAssets();
-    // During an upgrade, a gateway may not know the parameter yet.
-    const { symbols } = await this.api.get(`${SYMBOLS}?delisted=true`).catch(() => this.api.get(SYMBOLS)).catch(() => ({ symbols: [] }));
+    const { symbols } = await this.api.get(`${SYMBOLS}?delisted=true`).catch(() => ({ symbols: [] }));
     // An older answer serves until the newest has come, but must not replace it.
     const isNewest = load === this.loads;
     if (symbols.length > 0 && (isNewest || !this.symbol)) {

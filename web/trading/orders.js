@@ -4,7 +4,7 @@ import { text, units } from './decimal.js';
 import { notify } from './dom.js';
 import { doubts, isCareful, isReached } from './doubts.js';
 import { confirmedOrder } from './dialog.js';
-import { hasTrigger, tradesAtOnce, withoutPersistence } from './exits.js';
+import { hasTrigger, tradesAtOnce } from './exits.js';
 import { FREE } from './preview.js';
 import { t } from './texts.js';
 import { describe, outcome } from './ticket-words.js';
@@ -22,27 +22,12 @@ export async function place({ market, account, api, news }, { order, path, body 
     return false;
   }
   try {
-    const answer = await news.own(post(api, path, mustWait ? { ...body, reject_if_triggered: true } : body));
+    const answer = await news.own(api.post(path, mustWait ? { ...body, reject_if_triggered: true } : body));
     notify(...outcome(answer.orders?.[0] ?? answer, terms));
     return true;
   } catch (error) {
     notify(error.code === 'IN_DOUBT' ? error.message : t`Order not placed. ${error.message}`, 'error');
     return false;
-  }
-}
-
-/** During an upgrade, the cluster or a gateway may not know persistent stops yet. A refused order has no effect. */
-async function post(api, path, body) {
-  try {
-    return await api.post(path, body);
-  } catch (error) {
-    const plain = ['UNSUPPORTED', 'UNKNOWN_FIELD'].includes(error.code) && withoutPersistence(body);
-    if (!plain) {
-      throw error;
-    }
-    const response = await api.post(path, plain);
-    notify(t`This stop is not persistent: it ends if it cannot fill, or with its take profit.`, 'warn');
-    return response;
   }
 }
 

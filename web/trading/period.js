@@ -39,29 +39,8 @@ export const isBefore = (time, { from }) => localDay(new Date(time)) < from;
 export const isWithin = (time, period) =>
   !isBefore(time, period) && (period.through === '' || localDay(new Date(time)) <= period.through);
 
-/**
- * Sends a request for a period. During an upgrade, an older gateway may refuse `through` or `zone`, and is then given the
- * same period as two moments.
- *
- * @template T
- * @param {Period} period
- * @param {(bounds: Record<string, string>) => Promise<T>} send
- * @returns {Promise<T>}
- */
-export function askFor({ from, through }, send) {
-  return send({ zone: from || through ? localZone() : '', from, through }).catch((error) => {
-    if (error.code !== 'UNKNOWN_PARAMETER') {
-      throw error;
-    }
-    return send({ from: from && startOf(from, 0), to: through && startOf(through, 1) });
-  });
-}
-
-/** @type {(day: string, daysLater: number) => string} */
-function startOf(day, daysLater) {
-  const [year, month, date] = day.split('-').map(Number);
-  return new Date(year, month - 1, date + daysLater).toISOString();
-}
+/** @type {(period: Period) => Record<string, string>} The query parameters for a period. */
+export const boundsOf = ({ from, through }) => ({ zone: from || through ? localZone() : '', from, through });
 
 /**
  * Builds a query without its empty parameters, which the exchange refuses.

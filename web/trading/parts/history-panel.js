@@ -6,7 +6,7 @@ import { Part, h, options } from '../dom.js';
 import { download, fileButton, fileName, saveRows } from '../download.js';
 import { STATE_NAMES } from '../market-state.js';
 import { asPayment, depositColumns, paymentKey, withdrawalColumns } from '../payments.js';
-import { askFor, isBefore, isReversed, isWithin, queryOf } from '../period.js';
+import { boundsOf, isBefore, isReversed, isWithin, queryOf } from '../period.js';
 import { Table } from '../table.js';
 import { t } from '../texts.js';
 
@@ -98,12 +98,12 @@ export class HistoryPanel extends Part {
     }
     const by = this.by?.value;
     const filters = list.isPayments ? { limit: ROWS } : { [list.of]: this.of.value, limit: by || wanted > ROWS ? list.most : ROWS };
+    const bounds = list.isPayments ? {} : boundsOf(period);
     const items = [];
     let next = before;
     let archived;
     for (let page = 0; page === 0 || (next && page < pages && items.length < wanted); page++) {
-      const get = (bounds) => this.api.get(list.path + queryOf({ ...bounds, ...filters, before: next }));
-      const answer = await (list.isPayments ? get({}) : askFor(period, get));
+      const answer = await this.api.get(list.path + queryOf({ ...bounds, ...filters, before: next }));
       const found = list.isPayments ? answer[this.dataset.list].map(asPayment) : answer[this.dataset.list];
       items.push(...found.filter((item) => (list.isPayments ? isWithin(item.time, period) : !by || item[list.by.field] === by)));
       next = found.length >= filters.limit / 2 && !(list.isPayments && isBefore(found.at(-1).time, period)) && answer.next_before;

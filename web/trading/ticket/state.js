@@ -204,15 +204,12 @@ function set(state, field, value) {
 }
 
 /**
- * @param {Partial<State>} saved
+ * @param {State} saved
  * @returns {State}
  */
-function restored({ values, isBegun, isPriceChosen = Boolean(values?.price), sizedBy = 'quantity' }) {
+function restored({ values, isBegun, isPriceChosen, sizedBy }) {
   const changes = { ...values, client_order_id: '', ...(!isPriceChosen && { price: '' }) };
-  const state = withValues({ ...EMPTY, isBegun: isBegun ?? true, isPriceChosen, sizedBy }, changes);
-  // Older pages saved only the values, and in them this mode meant that none was chosen.
-  const hasOldDefault = isBegun === undefined && values?.self_trade_prevention === 'cancel_newest';
-  return hasOldDefault ? withValues(state, { self_trade_prevention: '' }) : state;
+  return withValues({ ...EMPTY, isBegun, isPriceChosen, sizedBy }, changes);
 }
 
 /**

@@ -55,7 +55,7 @@ export type Action =
   | { kind: 'best'; side: 'bids' | 'asks' }
   | { kind: 'level'; level: Level & { side: 'bid' | 'ask' } }
   | { kind: 'protect'; quantity: bigint }
-  | { kind: 'restore'; saved: Partial<State> }
+  | { kind: 'restore'; saved: State }
   | { kind: 'submit' | 'placed' | 'market' | 'prices' | 'terms' | 'reset' };
 
 /** Everything outside the form that it depends on. */

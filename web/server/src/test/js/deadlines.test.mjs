@@ -92,11 +92,11 @@ test('a late retry leaves the order in doubt', async (context) => {
   await assert.rejects(api.post(ORDERS, ORDER), { code: 'IN_DOUBT' });
 });
 
-test('a cancel is retried with its first time, unless an older gateway refuses that', async (context) => {
-  const { world, api } = timed(context, [11, LOST]);
+test('a cancel is retried with its first time', async (context) => {
+  const { world, api } = timed(context, [11, LOST], [0, [200]]);
   await api.delete(`${ORDERS}/1`);
 
-  assert.deepEqual(world.attempts, ['DELETE 0', 'DELETE 0', 'DELETE 11']);
+  assert.deepEqual(world.attempts, ['DELETE 0', 'DELETE 0']);
 });
 
 test('a timely mass cancel is sent again if a wrong time has spared orders', async (context) => {

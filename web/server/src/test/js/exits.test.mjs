@@ -1,15 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { units } from '../../../../trading/decimal.js';
-import {
-  PERSISTENT,
-  cancelledWith,
-  changeableFields,
-  leftByStop,
-  planClose,
-  tradesAtOnce,
-  withoutPersistence,
-} from '../../../../trading/exits.js';
+import { cancelledWith, changeableFields, leftByStop, planClose, tradesAtOnce } from '../../../../trading/exits.js';
 import { terms } from './market.mjs';
 
 /** @typedef {import('../../../../trading/types.js').Order} Order */
@@ -82,14 +74,4 @@ test('a change trades at once if it takes a resting order across the spread', ()
   assert.equal(tradesAtOnce(entry, { price: units('106') }, {}), false);
   assert.equal(tradesAtOnce({ ...profit, waiting_for_entry: true }, { price: units('105') }, best), false);
   assert.equal(tradesAtOnce(stop, { stop_price: units('96') }, best), false);
-});
-
-test('an exchange without persistent stops gets a triggered take profit', () => {
-  const bracket = { take_profit: { price: '110' }, stop_loss: { stop_price: '95', ...PERSISTENT } };
-  assert.deepEqual(withoutPersistence(bracket), {
-    take_profit: { stop_price: '110' },
-    stop_loss: { stop_price: '95' },
-  });
-  assert.deepEqual(withoutPersistence({ type: 'stop', ...PERSISTENT }), { type: 'stop' });
-  assert.equal(withoutPersistence({ type: 'limit' }), null);
 });

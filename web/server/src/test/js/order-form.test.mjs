@@ -168,9 +168,9 @@ test('an error appears once its field is left or the form is submitted', () => {
   assert.equal(review(expired, context).problem?.field, 'expire_time');
 });
 
-test('a form that an older page saved gives the same order', () => {
-  const values = { ...after(BRACKET).values, self_trade_prevention: 'cancel_newest', client_order_id: 'used' };
-  assert.deepEqual(body(after({ kind: 'restore', saved: { values } })), body(after(BRACKET)));
+test('a saved form gives the same order, without its client order id', () => {
+  const saved = after(BRACKET, enter({ client_order_id: 'used' }));
+  assert.deepEqual(body(after({ kind: 'restore', saved })), body(after(BRACKET)));
 });
 
 test('a limit that a triggered stop cannot reach is questioned', () => {

@@ -4,7 +4,7 @@ import { digitsOf, listed } from '../../../../trading/balances.js';
 import { isLine } from '../../../../trading/chart/line.js';
 import { simulatedInterval } from '../../../../trading/chart/opening-interval.js';
 import { listingNotice, stateOf } from '../../../../trading/market-state.js';
-import { askFor, isReversed, isWithin, periodOf, queryOf } from '../../../../trading/period.js';
+import { boundsOf, isReversed, isWithin, periodOf, queryOf } from '../../../../trading/period.js';
 import { routeOf } from '../../../../trading/route.js';
 import { terms } from './market.mjs';
 
@@ -35,27 +35,12 @@ test('a period includes its last day', () => {
   assert.ok(!isReversed({ from: '2026-01-01', through: '' }));
 });
 
-test('a request names the days of a period and their zone, and nothing for an open one', async () => {
-  /** @type {(bounds: Record<string, string>) => Promise<string>} */
-  const send = async (bounds) => queryOf({ ...bounds, asset: '', limit: 5 });
-
+test('a request names the days of a period and their zone, and nothing for an open one', () => {
   assert.match(
-    await askFor({ from: '2026-01-01', through: '2026-12-31' }, send),
+    queryOf({ ...boundsOf({ from: '2026-01-01', through: '2026-12-31' }), asset: '', limit: 5 }),
     /^zone=[^&]+&from=2026-01-01&through=2026-12-31&limit=5$/,
   );
-  assert.equal(await askFor({ from: '', through: '' }, send), 'limit=5');
-});
-
-test('a gateway that does not know the parameters for days gets the same period as moments', async () => {
-  const year = { from: '2026-01-01', through: '2026-12-31' };
-  /** @type {(code: string) => (bounds: Record<string, string>) => Promise<Record<string, string>>} */
-  const refusing = (code) => async (bounds) => (bounds.zone ? Promise.reject({ code }) : bounds);
-
-  assert.deepEqual(await askFor(year, refusing('UNKNOWN_PARAMETER')), {
-    from: new Date(2026, 0, 1).toISOString(),
-    to: new Date(2027, 0, 1).toISOString(),
-  });
-  await assert.rejects(askFor(year, refusing('HISTORY_ARCHIVED')), { code: 'HISTORY_ARCHIVED' });
+  assert.equal(queryOf(boundsOf({ from: '', through: '' })), '');
 });
 
 test("a balance has its asset's decimals, and keeps every digit beyond them", () => {

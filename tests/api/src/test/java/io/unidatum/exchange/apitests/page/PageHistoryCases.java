@@ -142,22 +142,6 @@ abstract class PageHistoryCases extends PageCases {
         browser.awaitText("#panel-fills", "The first day is after the last day.");
     }
 
-    @Test
-    void shouldShowAndSaveHistoryWhileAnOlderGatewayAnswers() {
-        browser.run("""
-                const send = window.fetch;
-                const refusal = () => Response.json({ error: { code: 'UNKNOWN_PARAMETER' } }, { status: 400 });
-                const isNew = (path) => path.includes('through=') || (path.includes('zone=') && !path.includes('.csv'));
-                window.fetch = async (path, init) => (isNew(String(path)) ? refusal() : send(path, init));
-                """);
-        browser.click("#tab-history");
-        browser.click("#tab-fills");
-        browser.awaitText("#panel-fills", coin + "/USD Buy 101.00 4");
-
-        chooseDays(LocalDate.of(2020, 1, 1), LocalDate.of(2190, 1, 1));
-        assertThat(download("fills")).anyMatch(line -> line.contains(coin + "/USD,buy,101,4,"));
-    }
-
     @ParameterizedTest
     @CsvSource({"1366, 680, dark", "390, 664, light"})
     void shouldFitTheScreenAndBeAccessible(final int width, final int height, final String theme) {
