@@ -9,12 +9,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs make in a checkout whose scripts are stand-ins that print their arguments and their locale's encoding. */
 class MakefileTest {
+    @Test
+    void shouldBeginItsHelpWithTheTenTargetsThatAUserNeeds() throws IOException {
+        final String makefile = Repository.file("Makefile.exchange").toString();
+        final Process make = new ProcessBuilder("make", "--silent", "-f", makefile, "help").start();
+
+        final String[] paragraphs = new String(make.getInputStream().readAllBytes(), UTF_8).split("\n\n");
+
+        assertThat(paragraphs[1].lines().map(line -> line.strip().split(" ")[0]))
+                .containsExactly("run", "up", "status", "monitor", "desk", "logs", "down", "clean", "build", "test");
+    }
+
+    /** The checkout's scripts are stand-ins that print their arguments and their locale's encoding. */
     @ParameterizedTest
     @ValueSource(strings = {"", "xx_XX.UTF-8"})
     void shouldRunUnderAPathWithSpacesAndWithoutAUsableLocale(final String locale, @TempDir final Path folder)
