@@ -4,15 +4,17 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.envfile.Assignment;
 import io.unidatum.exchange.cli.envfile.Defect;
 import io.unidatum.exchange.cli.envfile.EnvFile;
-import io.unidatum.exchange.cli.envfile.LegacySyntax;
+import io.unidatum.exchange.cli.envfile.SystemdSyntax;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Reads the settings in one file and produces warnings about them. No message contains a setting's value. */
@@ -24,13 +26,11 @@ final class SettingFile {
             Pattern.compile("[A-Z]{1,15}(_[A-Z0-9]{1,15}){0,9}|[a-z]+(_[a-z]+){1,9}");
 
     private final Path path;
-    private final LegacySyntax legacySyntax;
     private final EnvFile content;
 
     /** Reads a file, or throws a {@link UserError}. */
-    SettingFile(final Path path, final LegacySyntax legacySyntax, final Map<String, String> environment) {
+    SettingFile(final Path path, final Map<String, String> environment) {
         this.path = path;
-        this.legacySyntax = legacySyntax;
         try (InputStream in = Files.newInputStream(path)) {
             final byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
@@ -46,25 +46,24 @@ final class SettingFile {
         return path;
     }
 
-    /** Returns whether this file assigns the value to the variable, in either syntax. */
+    /** Returns whether this file assigns the value to the variable, as Compose or systemd reads it. */
     boolean explains(final String name, final String value) {
         return content.assignments().stream()
                 .filter(assignment -> assignment.name().equals(name))
                 .anyMatch(assignment -> value.equals(assignment.value())
-                        || legacySyntax.value(assignment).equals(Optional.of(value)));
+                        || SystemdSyntax.value(assignment).equals(Optional.of(value)));
     }
 
     /**
      * Returns the values by name.
      *
-     * @param migration decides which lines keep their legacy value; null if none does.
      * @throws UserError if a line cannot be read.
      */
-    Map<String, String> values(final SyntaxMigration migration, final Consumer<String> warnings) {
+    Map<String, String> values(final Consumer<String> warnings) {
         final Map<String, String> values = new LinkedHashMap<>();
         for (final Assignment assignment : content.assignments()) {
             final String name = assignment.name();
-            final String value = value(assignment, migration, warnings);
+            final String value = value(assignment, warnings);
             if (!name.isEmpty() && !SettingNames.isKnown(name) && !content.refersTo(name)) {
                 warnings.accept(unknown(assignment));
             }
@@ -76,22 +75,15 @@ final class SettingFile {
         return values;
     }
 
-    private String value(
-            final Assignment assignment, final SyntaxMigration migration, final Consumer<String> warnings) {
-        final Optional<String> kept = legacySyntax
-                .value(assignment)
-                .filter(legacy -> !legacy.equals(assignment.value()))
-                .filter(legacy -> migration != null && migration.keeps(assignment, legacy));
-        if (kept.isPresent()) {
-            warnings.accept(place(assignment) + "the value is still read as earlier versions read it, so "
-                    + SyntaxMigration.describe(assignment, kept.get())
-                    + ". A new deployment should set SETTINGS_SYNTAX=compose. To migrate an existing one, see"
-                    + " 'exchange manual configuration#migrating-a-file'");
-            return kept.get();
-        }
+    /** Returns the file, line and name of each statement that matches, as the beginning of a message. */
+    List<String> placesOf(final Predicate<Assignment> filter) {
+        return content.assignments().stream().filter(filter).map(this::place).toList();
+    }
+
+    private String value(final Assignment assignment, final Consumer<String> warnings) {
         final Defect defect = assignment.defect();
         if (defect != null) {
-            if (defect.isFatal() && (migration == null || !legacySyntax.ignores(assignment))) {
+            if (defect.isFatal()) {
                 throw new UserError(place(assignment) + defect.message());
             }
             warnings.accept(place(assignment) + defect.message());

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.envfile.LegacySyntax;
 import io.unidatum.exchange.runtime.settings.PathText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Merges the environment, a host's own files and the settings file, in that order of precedence. */
@@ -37,33 +37,25 @@ final class SettingLoader {
         hostFiles = Stream.of(environment.getOrDefault(HOST_FILES, "").split(":"))
                 .map(SettingLoader::path)
                 .filter(path -> Files.isRegularFile(path) && Files.isReadable(path))
-                .map(path -> new SettingFile(path, LegacySyntax.SYSTEMD, environment))
+                .map(path -> new SettingFile(path, environment))
                 .toList();
     }
 
-    /**
-     * Loads the settings. The files are merged more than once, because they specify the data folder, whose state in
-     * turn determines their syntax.
-     */
+    /** Loads the settings. They are merged twice, because a host's own files may name the settings file. */
     SettingSource load(final List<String> args) {
-        final SyntaxMigration provisional = new SyntaxMigration(Path.of("data"));
-        merge(provisional);
+        merge();
         final Optional<String> named = find(SettingSource.FILE_VARIABLE);
         final Path path = path(named.orElse(SettingSource.DEFAULT_FILE)).toAbsolutePath();
         if (Files.exists(path)) {
-            file = new SettingFile(path, LegacySyntax.DOTENV, environment);
-            merge(provisional);
+            file = new SettingFile(path, environment);
+            merge();
         } else if (named.isPresent()) {
             throw new UserError(SettingSource.FILE_VARIABLE + "=" + named.get() + ": there is no such file");
         }
-        final boolean isMarked =
-                SyntaxMigration.isMarkedAsNew(createdFolder(args).orElse(dataDir(args)));
-        final boolean isNew = createsDeployment(args);
-        final boolean isMigrated = isDeclared() || isMarked || isNew;
-        merge(isMigrated ? null : new SyntaxMigration(dataDir(args)));
+        checkSyntax(dataDir(args));
         checkHeap(args, path);
         checkRepository();
-        return new SettingSource(values, path.toString(), dataDir(args), isNew, warnings, Map.of());
+        return new SettingSource(values, path.toString(), dataDir(args), warnings, Map.of());
     }
 
     static Path path(final String text) {
@@ -74,14 +66,14 @@ final class SettingLoader {
         }
     }
 
-    private void merge(final SyntaxMigration migration) {
+    private void merge() {
         values.clear();
         warnings.clear();
         final Map<String, SettingSource.Value> ofHost = new HashMap<>();
-        hostFiles.forEach(each -> put(ofHost, each, migration));
+        hostFiles.forEach(each -> put(ofHost, each));
         ofHost.forEach(this::checkExported);
         if (file != null) {
-            put(values, file, migration);
+            put(values, file);
         }
         environment.forEach((name, text) -> {
             if (!ofHost.containsKey(name) || hostFiles.stream().noneMatch(each -> each.explains(name, text))) {
@@ -93,9 +85,8 @@ final class SettingLoader {
         values.putAll(ofHost);
     }
 
-    private void put(
-            final Map<String, SettingSource.Value> target, final SettingFile from, final SyntaxMigration migration) {
-        from.values(migration, warnings::add)
+    private void put(final Map<String, SettingSource.Value> target, final SettingFile from) {
+        from.values(warnings::add)
                 .forEach((name, text) -> target.put(name, new SettingSource.Value(text, "in " + from.path())));
     }
 
@@ -125,35 +116,25 @@ final class SettingLoader {
         }
     }
 
-    private boolean isDeclared() {
-        final Optional<String> syntax = find(SyntaxMigration.SETTING);
-        if (syntax.isPresent() && !syntax.get().equalsIgnoreCase(SyntaxMigration.COMPOSE)) {
-            throw new UserError(SyntaxMigration.SETTING + " must be " + SyntaxMigration.COMPOSE + ", or not be set");
+    private void checkSyntax(final Path dataDir) {
+        final Optional<String> syntax = find(SyntaxCheck.SETTING);
+        if (syntax.isPresent() && !syntax.get().equalsIgnoreCase(SyntaxCheck.COMPOSE)) {
+            throw new UserError(SyntaxCheck.SETTING + " must be " + SyntaxCheck.COMPOSE + ", or not be set");
         }
-        return syntax.isPresent();
-    }
-
-    /** Returns whether the command creates a new deployment. Its folder must be unused under both syntaxes. */
-    private boolean createsDeployment(final List<String> args) {
-        if (createdFolder(args).filter(SyntaxMigration::isUnused).isEmpty()) {
-            return false;
+        if (syntax.isPresent() || Files.exists(dataDir.resolve(SyntaxCheck.MARKER))) {
+            return;
         }
-        merge(null);
-        return createdFolder(args).filter(SyntaxMigration::isUnused).isPresent();
-    }
-
-    /** Returns the target folder if the command can create a deployment, as {@code run} and {@code secrets} do. */
-    private Optional<Path> createdFolder(final List<String> args) {
-        return switch (args.isEmpty() ? "" : args.get(0)) {
-            case "run" -> Optional.of(dataDir(args));
-            case "secrets" ->
-                args.stream()
-                        .skip(1)
-                        .filter(arg -> !arg.startsWith("-"))
-                        .findFirst()
-                        .map(SettingLoader::path);
-            default -> Optional.empty();
-        };
+        final SyntaxCheck check = new SyntaxCheck(dataDir);
+        final List<String> places = new ArrayList<>();
+        hostFiles.forEach(each -> places.addAll(each.placesOf(check::changesInHostFile)));
+        if (file != null) {
+            places.addAll(file.placesOf(check::changesInSettingsFile));
+        }
+        if (!places.isEmpty()) {
+            // The setting covers all lines at once, so the operator must learn of all before adding it.
+            throw new UserError(
+                    places.stream().map(place -> place + SyntaxCheck.REFUSAL).collect(Collectors.joining("\nexchange: ")));
+        }
     }
 
     private Path dataDir(final List<String> args) {

@@ -29,7 +29,6 @@ public final class SettingSource implements IDefaultValueProvider {
     private final Map<String, Value> values;
     private final String fileName;
     private final Path dataDir;
-    private final boolean isNewDeployment;
     private final List<String> warnings;
     private final Map<String, String> running;
 
@@ -40,13 +39,11 @@ public final class SettingSource implements IDefaultValueProvider {
             final Map<String, Value> values,
             final String fileName,
             final Path dataDir,
-            final boolean isNewDeployment,
             final List<String> warnings,
             final Map<String, String> running) {
         this.values = Map.copyOf(values);
         this.fileName = fileName;
         this.dataDir = dataDir;
-        this.isNewDeployment = isNewDeployment;
         this.warnings = List.copyOf(warnings);
         this.running = running;
     }
@@ -56,7 +53,7 @@ public final class SettingSource implements IDefaultValueProvider {
      * or control it.
      */
     public SettingSource withRunning(final Map<String, String> settings) {
-        return new SettingSource(values, fileName, dataDir, isNewDeployment, warnings, Map.copyOf(settings));
+        return new SettingSource(values, fileName, dataDir, warnings, Map.copyOf(settings));
     }
 
     /**
@@ -89,22 +86,12 @@ public final class SettingSource implements IDefaultValueProvider {
         return values.containsKey(name) ? values.get(name).origin() : "on the command line";
     }
 
-    /** Whether any setting comes from a file. */
-    public boolean hasFile() {
-        return values.values().stream().anyMatch(value -> !value.origin().equals(IN_ENVIRONMENT));
-    }
-
     /** The absolute path of the data folder. */
     public Path dataDir() {
         return dataDir;
     }
 
-    /** Whether the command is about to create a deployment, and must {@link SyntaxMigration#markAsNew mark} it. */
-    public boolean isNewDeployment() {
-        return isNewDeployment;
-    }
-
-    /** Returns warnings about unknown names, ambiguous lines and values awaiting migration. None contains a value. */
+    /** Returns warnings about unknown names and ambiguous lines. None contains a value. */
     public List<String> warnings() {
         final List<String> all = new ArrayList<>(warnings);
         // Most environment variables belong to other programs, so report only likely misspellings of a setting.

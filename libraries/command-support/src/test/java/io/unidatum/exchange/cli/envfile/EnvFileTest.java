@@ -123,10 +123,8 @@ class EnvFileTest {
                 if (assignment.value() == null && assignment.defect() == null) {
                     assertThat(assignment.text()).doesNotContain("=");
                 }
-                for (final LegacySyntax syntax : LegacySyntax.values()) {
-                    assertThat(syntax.value(assignment).orElse(""))
-                            .hasSizeLessThan(assignment.text().length());
-                }
+                assertThat(SystemdSyntax.value(assignment).orElse(""))
+                        .hasSizeLessThan(assignment.text().length());
             }
         });
     }

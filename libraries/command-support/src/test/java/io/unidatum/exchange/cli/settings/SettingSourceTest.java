@@ -32,57 +32,58 @@ class SettingSourceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            hush#cd      | hush       | hush#cd
-            'hush cd'    | 'hush cd'  | hush cd
-            hush$$cd     | hush$$cd   | hush$cd
-            "hush\\\\cd" | hush\\\\cd | hush\\cd
+            POSTGRES_PASSWORD | hush#cd        | hush#cd
+            POSTGRES_PASSWORD | 'hush cd'      | hush cd
+            POSTGRES_PASSWORD | hush$$cd       | hush$cd
+            POSTGRES_PASSWORD | "hush\\\\cd"   | hush\\cd
+            API_MASTER_SECRET | hush${NONE:-x} | hushx
+            BRAND_NAME        | hush$h         | hush
+            MAIL_SENDER       | hush#1@a.test  | hush#1@a.test
             """)
-    void shouldKeepAMisreadSecretUntilItIsMigrated(final String text, final String legacy, final String correct)
-            throws IOException {
-        final String line = PASSWORD + "=" + text + "\n";
+    void shouldRefuseALineThatHadAnotherValueUntilTheSyntaxIsDeclared(
+            final String name, final String text, final String value) throws IOException {
+        final String lines = name + "=" + text + "\nREDIS_PASSWORD=hush#2\n";
 
-        final SettingSource existing = load(line + "export BRAND_NAME='My Exchange'");
-        assertThat(existing.find(PASSWORD)).contains(legacy);
-        assertThat(existing.find("BRAND_NAME")).contains("My Exchange");
-        assertThat(existing.warnings())
-                .singleElement()
-                .asString()
-                .contains("line 1: " + PASSWORD)
-                .doesNotContain("hush");
-
-        final SettingSource migrated = load(line + "SETTINGS_SYNTAX=compose");
-        assertThat(migrated.find(PASSWORD)).contains(correct);
-        assertThat(migrated.warnings()).isEmpty();
+        assertThatThrownBy(() -> load(lines))
+                .hasMessageContainingAll("line 1: " + name, "line 2: REDIS_PASSWORD", "#migrating-a-file")
+                .hasMessageNotContaining("hush");
+        assertThat(load(lines + "SETTINGS_SYNTAX=compose").find(name)).contains(value);
     }
 
     @Test
-    void shouldKeepAMisreadPathOnlyWhileItExists() throws IOException {
-        final String lines = "CLUSTER_DIR=DATA_DIR/node#1\nBACKUP_FOLDER='/srv/my backups'";
+    void shouldNeedNoDeclarationForADataFolderThatWasCreatedInTheCurrentSyntax() throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("data")).resolve(".settings-syntax"));
+
+        assertThat(load(PASSWORD + "=hush#cd").find(PASSWORD)).contains("hush#cd");
+    }
+
+    @Test
+    void shouldRefuseAPathOnlyWhileTheMisreadOneExists() throws IOException {
+        final String lines = "CLUSTER_DIR=DATA_DIR/node#1";
         assertThat(load(lines).find("CLUSTER_DIR")).contains("DATA_DIR/node#1");
         Files.createDirectories(folder.resolve("data/node"));
 
-        final SettingSource source = load(lines);
-
-        assertThat(source.find("CLUSTER_DIR")).contains("DATA_DIR/node");
-        assertThat(source.find("BACKUP_FOLDER")).contains("/srv/my backups");
-        assertThat(source.warnings()).singleElement().asString().contains("CLUSTER_DIR", "ends before the #");
+        assertThatThrownBy(() -> load(lines)).hasMessageContaining("line 1: CLUSTER_DIR: version 0.6.0 read");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            BRAND_LINKS         | T=https://a.test/l#t | T=https://a.test/l#t | 0
-            BRAND_ACCENT_COLOUR | `#9099ff`            | `#9099ff`            | 0
-            BRAND_NAME          | 'My Exchange'        | My Exchange          | 0
-            BRAND_NAME          | Ca$h                 | Ca$h                 | 1
-            REST_PORT           | 8001#note            | 8001                 | 1
-            API_MASTER_SECRET   | 'it'"'"'s'           | 'it'"'"'s'           | 1
+            BRAND_LINKS              | T=https://a.test/l#t | T=https://a.test/l#t
+            BRAND_ACCENT_COLOUR      | `#9099ff`            | `#9099ff`
+            BRAND_NAME               | 'My Exchange'        | My Exchange
+            BACKUP_FOLDER            | '/srv/my backups'    | /srv/my backups
+            BACKUP_FOLDER            | ${NONE:-/srv}/b      | /srv/b
+            MAIL_SERVER              | 'smtp://a.test'      | smtp://a.test
+            POSTGRES_PASSWORD        | "a#b c" # a note     | a#b c
+            POSTGRES_PASSWORD        | it's\\5$ # a note    | it's\\5$
+            export POSTGRES_PASSWORD | 'a#b'                | a#b
             """)
-    void shouldCorrectOtherValuesButKeepLinesThatWorked(
-            final String name, final String text, final String value, final int warnings) throws IOException {
+    void shouldNeedNoDeclarationForALineThatKeepsItsValue(final String name, final String text, final String value)
+            throws IOException {
         final SettingSource source = load(name + "=" + text);
 
-        assertThat(source.find(name)).contains(value);
-        assertThat(source.warnings()).hasSize(warnings);
+        assertThat(source.find(name.replace("export ", ""))).contains(value);
+        assertThat(source.warnings()).isEmpty();
     }
 
     @Test
@@ -97,17 +98,17 @@ class SettingSourceTest {
         environment.put("EXCHANGE_HOST_FILES", own + ":" + folder.resolve("absent.env"));
         environment.putAll(Map.of("REST_PORT", "8001 # a note", "FIX_PORT", "9003", PASSWORD, "ab #c"));
 
-        final SettingSource source = load("WS_PORT=1");
+        final SettingSource source = load("WS_PORT=1\nSETTINGS_SYNTAX=compose");
 
         assertThat(Stream.of("REST_PORT", "WS_PORT", "FIX_PORT", PASSWORD).flatMap(name -> source.find(name).stream()))
-                .containsExactly("8001", "8002", "9003", "ab #c");
-        assertThat(source.warnings()).hasSize(2).last().asString().contains("WITHDRAWAL_CHECKS");
-        assertThat(load("SETTINGS_SYNTAX=compose").find(PASSWORD)).contains("a\\b");
+                .containsExactly("8001", "8002", "9003", "a\\b");
+        assertThat(source.warnings()).singleElement().asString().contains("WITHDRAWAL_CHECKS");
+        assertThatThrownBy(() -> load("")).hasMessageStartingWith(own + ", line 4: " + PASSWORD + ": version 0.6.0");
     }
 
     @Test
     void shouldWarnOfUnknownNamesWithoutPrintingAPastedSecret() throws IOException {
-        environment.putAll(Map.of("CHEK_URL", "x", "SSL_CERT_FILE", "x"));
+        environment.putAll(Map.of("CHEK_URL", "x", "REST_PROT", "1", "SSL_CERT_FILE", "x"));
         final Path file = folder.resolve("settings");
 
         assertThat(load("file_sync_level=1\naHVzaA==\nDISK=/srv\nBRAND_NAME=$DISK\nBRAND_NAME=x")
@@ -116,7 +117,8 @@ class SettingSourceTest {
                         file + " sets file_sync_level, which is not a setting (line 1): did you mean FILE_SYNC_LEVEL?",
                         file + " sets a name that is not a setting (line 2)",
                         file + ", line 5: BRAND_NAME: this replaces the value of an earlier line",
-                        "the environment sets CHEK_URL, which is not a setting: did you mean CHECK_URL?");
+                        "the environment sets CHEK_URL, which is not a setting: did you mean CHECK_URL?",
+ "the environment sets REST_PROT, which is not a setting: did you mean REST_PORT?");
     }
 
     @Test

@@ -13,7 +13,7 @@ public final class PathText {
     public static final String ALLOWED =
             "a path that does not begin with ~ or a quotation mark: write it out from /, or begin it with ./";
 
-    /** The single quote is missing, because the legacy syntax of settings files has created such folders. */
+    /** The single quote is missing, because earlier releases kept it in a path, and data may lie there. */
     private static final Pattern MISREAD = Pattern.compile("[~\"«»‹›\\u2018-\\u201F]");
 
     private PathText() {}

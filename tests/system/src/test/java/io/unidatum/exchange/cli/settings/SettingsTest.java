@@ -189,7 +189,7 @@ class SettingsTest {
 
     @Test
     void shouldKnowTheNameAndKindOfEverySetting() {
-        final Set<String> names = new TreeSet<>(Set.of(SettingSource.FILE_VARIABLE, SyntaxMigration.SETTING));
+        final Set<String> names = new TreeSet<>(Set.of(SettingSource.FILE_VARIABLE, SyntaxCheck.SETTING));
         ContainerSetting.ALL.forEach(setting -> names.add(setting.name()));
         for (final SettingTable.Entry entry : SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())))
                 .entries()) {

@@ -11,7 +11,6 @@ import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.settings.ReportsSettings;
 import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
-import io.unidatum.exchange.cli.settings.SyntaxMigration;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,9 +68,6 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
         FreeSpace.of(folder.root()).check("DATA_DIR", FreeSpace.MINIMUM_DATA_MIB, console::line);
         folder.create();
-        if (source.isNewDeployment()) {
-            SyntaxMigration.markAsNew(folder.root());
-        }
         final FileLock lock = folder.lock().orElseThrow(() -> alreadyRunning(folder));
         if (backup == null) {
             RunRestore.requireFinished(folder);

@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.operator.deploy;
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
-import io.unidatum.exchange.cli.settings.SyntaxMigration;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -41,9 +40,6 @@ public final class SecretsCommand extends BaseCommand {
     public Integer call() {
         final DeploymentSecrets secrets = new DeploymentSecrets(folder.toAbsolutePath(), source);
         if (!check) {
-            if (source.isNewDeployment() && source.hasFile()) {
-                SyntaxMigration.markAsNew(folder);
-            }
             final List<String> made = secrets.make();
             out().println(made.isEmpty() ? "All secrets are there" : "Made " + String.join(", ", made));
             return 0;
