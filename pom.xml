@@ -169,6 +169,8 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
+    <commons-text.version>1.15.0</commons-text.version>
+    <commons-validator.version>1.11.0</commons-validator.version>
     <!-- It tells Unicode from Windows-1252 by rule. Statistical detectors misread short bank statements. -->
     <guessencoding.version>1.4</guessencoding.version>
     <!-- QuickFIX/J 2.3.2 needs MINA 2.2, and for TLS a class that MINA 2.2.10 has removed. The tests do not notice that. -->
@@ -683,6 +685,30 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- The edit distances need no other library. -->
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>commons-validator</groupId>
+        <artifactId>commons-validator</artifactId>
+        <version>${commons-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- The checks of IBANs need no other library. -->
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.codehaus.guessencoding</groupId>

@@ -71,6 +71,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>

@@ -42,10 +42,6 @@
       <artifactId>commons-io</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.codehaus.guessencoding</groupId>
-      <artifactId>guessencoding</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-harness</artifactId>
       <scope>test</scope>

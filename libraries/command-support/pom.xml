@@ -46,6 +46,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-support</artifactId>
       <scope>test</scope>

@@ -91,6 +91,10 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.unidatum.exchange</groupId>
       <artifactId>test-exchange</artifactId>
       <scope>test</scope>
