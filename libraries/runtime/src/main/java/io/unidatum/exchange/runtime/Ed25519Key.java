@@ -1,6 +1,7 @@
 package io.unidatum.exchange.runtime;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -49,9 +50,7 @@ public final class Ed25519Key {
      */
     public static Ed25519Key load(final Path file) throws IOException {
         final Properties properties = new Properties();
-        try (var reader = TextFile.open(file)) {
-            properties.load(reader);
-        }
+        properties.load(new StringReader(TextFile.read(file)));
         try {
             final byte[] pkcs8 = HexFormat.of().parseHex(properties.getProperty("private", ""));
             final byte[] raw = HexFormat.of().parseHex(properties.getProperty("public", ""));

@@ -1,112 +1,60 @@
 package io.unidatum.exchange.runtime;
 
+import com.glaforge.i18n.io.SmartEncodingInputStream;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.CharacterFilterReader;
 
 /**
- * Reads the text files that people write or export. They are UTF-8, unless they begin with the byte-order mark of
- * UTF-16, as those from Windows may. The mark is not part of the text.
+ * Reads the text files that people write or export: UTF-8, UTF-16 with a byte-order mark, or else Windows-1252. Marks,
+ * which joined files also have inside, are not part of the text. Not for settings or for files that hold a password: a
+ * wrong guess or a dropped mark would change the secret.
  */
 public final class TextFile {
-    private static final int MAX_CHARACTERS = 16 * 1024 * 1024;
-    private static final int LONGEST_MARK = 3;
-    private static final int CHUNK_LENGTH = 8 * 1024;
-    private static final List<Charset> ENCODINGS =
-            List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
+    private static final int MAX_BYTES = 32 << 20;
+    private static final int SAMPLE_BYTES = 1 << 20;
+    private static final int MARK = 0xFEFF;
+    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+
+    /** The decoder does not examine the last bytes of its buffer. */
+    private static final int MARGIN = 8;
 
     private TextFile() {}
-
-    /** Thrown for content that is not text in a known encoding. The message names the file and says how to fix it. */
-    public static final class EncodingException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        EncodingException(final String name, final Throwable cause) {
-            super(name + ": the text is not UTF-8: save the file in that encoding, and uncompressed", cause);
-        }
-    }
 
     /**
      * Reads a whole file.
      *
-     * @throws IOException if it cannot be read, has another encoding, or has more than 16 million characters.
+     * @throws IOException if it cannot be read, or is larger than 32 MiB.
      */
     public static String read(final Path file) throws IOException {
-        final StringBuilder text = new StringBuilder();
-        final char[] chunk = new char[CHUNK_LENGTH];
-        try (Reader reader = open(file)) {
-            for (int count = reader.read(chunk); count >= 0; count = reader.read(chunk)) {
-                if (text.append(chunk, 0, count).length() > MAX_CHARACTERS) {
-                    throw new IOException(file + " has more than " + MAX_CHARACTERS + " characters");
-                }
+        try (InputStream in = Files.newInputStream(file)) {
+            final byte[] content = in.readNBytes(MAX_BYTES + 1);
+            if (content.length > MAX_BYTES) {
+                throw new IOException(file + " is larger than 32 MiB");
             }
-        }
-        return text.toString();
-    }
-
-    /** Opens a file of any length. The reader throws an {@link EncodingException} when it meets another encoding. */
-    public static BufferedReader open(final Path file) throws IOException {
-        final PushbackInputStream in = new PushbackInputStream(Files.newInputStream(file), LONGEST_MARK);
-        try {
-            return new BufferedReader(new StrictReader(in, skipMark(in), file.toString()));
-        } catch (final IOException ex) {
-            in.close();
-            throw new IOException(file + " cannot be read: " + ex.getMessage(), ex);
+            return IOUtils.toString(open(content));
         }
     }
 
-    private static Charset skipMark(final PushbackInputStream in) throws IOException {
-        final byte[] start = in.readNBytes(LONGEST_MARK);
-        for (final Charset encoding : ENCODINGS) {
-            final byte[] mark = "\uFEFF".getBytes(encoding);
-            if (start.length >= mark.length && Arrays.equals(start, 0, mark.length, mark, 0, mark.length)) {
-                in.unread(start, mark.length, start.length - mark.length);
-                return encoding;
-            }
-        }
-        in.unread(start);
-        return StandardCharsets.UTF_8;
+    /** Opens a file of any length. Its first MiB decides the encoding. */
+    public static Reader open(final Path file) throws IOException {
+        return decode(Files.newInputStream(file), SAMPLE_BYTES);
     }
 
-    private static final class StrictReader extends Reader {
-        private final Reader decoded;
-        private final String name;
+    /** Opens a file's content. All of it decides the encoding. */
+    public static Reader open(final byte[] content) throws IOException {
+        return decode(new ByteArrayInputStream(content), content.length + MARGIN);
+    }
 
-        StrictReader(final InputStream in, final Charset encoding, final String name) {
-            decoded = new InputStreamReader(in, encoding.newDecoder());
-            this.name = name;
-        }
-
-        @Override
-        public int read(final char[] buffer, final int offset, final int length) throws IOException {
-            final int count;
-            try {
-                count = decoded.read(buffer, offset, length);
-            } catch (final CharacterCodingException ex) {
-                throw new EncodingException(name, ex);
-            }
-            // UTF-32, and UTF-16 without a mark, decode without an error, but leave zeros between the characters.
-            for (int i = 0; i < count; i++) {
-                if (buffer[offset + i] == 0) {
-                    throw new EncodingException(name, null);
-                }
-            }
-            return count;
-        }
-
-        @Override
-        public void close() throws IOException {
-            decoded.close();
-        }
+    private static Reader decode(final InputStream in, final int sampleBytes) throws IOException {
+        final Reader decoded = new SmartEncodingInputStream(in, sampleBytes, WINDOWS_1252, true).getReader();
+        return new BufferedReader(new CharacterFilterReader(decoded, MARK));
     }
 }

@@ -1,13 +1,15 @@
 package io.unidatum.exchange.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,12 +28,28 @@ class TextFileTest {
     }
 
     @Test
-    void shouldNameTheFileOfAnotherEncoding() throws IOException {
-        for (final Path file :
-                List.of(file("Büro", "ISO-8859-1"), file("1,2", "UTF-16LE"), file("\uFEFF1,2", "UTF-32LE"))) {
-            assertThatThrownBy(() -> TextFile.read(file))
-                    .isInstanceOf(TextFile.EncodingException.class)
-                    .hasMessageStartingWith(file + ": the text is not UTF-8");
+    void shouldReadWhatWindowsSavesAsAnsi() throws IOException {
+        assertThat(TextFile.read(file("Büro, 5 €", "windows-1252"))).isEqualTo("Büro, 5 €");
+    }
+
+    @Test
+    void shouldReadAnyUtf8AsTheJdkDoes() throws IOException {
+        for (int point = 0; point < Character.MAX_CODE_POINT; point += point < 0x900 ? 1 : 997) {
+            if (Character.getType(point) != Character.SURROGATE) {
+                final String text = "a" + Character.toString(point);
+                assertThat(IOUtils.toString(TextFile.open(text.getBytes(StandardCharsets.UTF_8))))
+                        .isEqualTo(text);
+            }
+        }
+    }
+
+    @Test
+    void shouldStreamALongFile() throws IOException {
+        final String text = "€,1\n".repeat(400_000);
+        for (final Path file : List.of(file(text, "UTF-8"), file("\uFEFF" + text, "UTF-16LE"))) {
+            try (Reader reader = TextFile.open(file)) {
+                assertThat(IOUtils.toString(reader)).isEqualTo(text);
+            }
         }
     }
 

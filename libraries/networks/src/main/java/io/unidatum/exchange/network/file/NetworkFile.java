@@ -12,10 +12,9 @@ import io.unidatum.exchange.network.bitcoin.BitcoinChain;
 import io.unidatum.exchange.network.ethereum.Ethereum;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.network.keys.NetworkKeys;
+import io.unidatum.exchange.runtime.TextFile;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -37,9 +36,7 @@ public final class NetworkFile {
      */
     public static List<NetworkSettings> load(final Path file) {
         try {
-            return parse(Files.readString(file));
-        } catch (final CharacterCodingException ex) {
-            throw new IllegalArgumentException(file + ": the text is not UTF-8: save the file in that encoding", ex);
+            return parse(TextFile.read(file));
         } catch (final IOException ex) {
             throw new IllegalArgumentException(
                     file + ": cannot be read (" + ex.getClass().getSimpleName() + ")", ex);
@@ -54,7 +51,7 @@ public final class NetworkFile {
      * @throws IllegalArgumentException with the error and its location.
      */
     public static List<NetworkSettings> parse(final String text) {
-        final List<NetworkSettings> networks = NetworkJson.read(text.replaceFirst("^\uFEFF", ""));
+        final List<NetworkSettings> networks = NetworkJson.read(text);
         final Set<String> names = new HashSet<>();
         for (final NetworkSettings network : networks) {
             if (!names.add(network.name())) {

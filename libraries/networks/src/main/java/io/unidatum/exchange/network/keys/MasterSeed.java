@@ -1,8 +1,8 @@
 package io.unidatum.exchange.network.keys;
 
 import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.TextFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -64,7 +64,7 @@ public final class MasterSeed {
     }
 
     private static List<String> lines(final Path file) throws IOException {
-        final List<String> lines = text(file)
+        final List<String> lines = TextFile.read(file)
                 .lines()
                 .filter(line -> !line.startsWith("#") && !line.isBlank())
                 .map(String::strip)
@@ -75,14 +75,6 @@ public final class MasterSeed {
             }
         }
         return lines;
-    }
-
-    private static String text(final Path file) throws IOException {
-        try {
-            return Files.readString(file).replace("\uFEFF", "");
-        } catch (final CharacterCodingException ex) {
-            throw new IOException(file + ": the text is not UTF-8: save the file in that encoding", ex);
-        }
     }
 
     private static MasterSeed parse(final String digits, final Path file) throws IOException {

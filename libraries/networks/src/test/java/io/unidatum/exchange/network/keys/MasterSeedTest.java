@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,30 @@ class MasterSeedTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(made.toString()).doesNotContain(HexFormat.of().formatHex(made.bytes()));
+    }
+
+    @Test
+    void shouldReadTheSameSeedHoweverAnEditorSavedIt() throws IOException {
+        final String digits = "000102030405060708090a0b0c0d0e0f";
+        final String text = "# Börse\r\n" + digits + "\r\n" + digits + "\u2003\r\n";
+        final Path file = folder.resolve("seed");
+        MasterSeed.loadOrCreate(file);
+
+        for (final byte[] content : List.of(
+                text.getBytes(StandardCharsets.UTF_8),
+                ("\uFEFF" + text.replace("\n0", "\n\uFEFF0")).getBytes(StandardCharsets.UTF_8),
+                text.getBytes(StandardCharsets.UTF_16))) {
+            assertThat(MasterSeed.load(Files.write(file, content)).bytes()).asHexString().isEqualToIgnoringCase(digits + digits);
+        }
+    }
+
+    @Test
+    void shouldNotTakeAPartlyZeroedSeedForAShorterOne() throws IOException {
+        final Path file = folder.resolve("seed");
+        MasterSeed.loadOrCreate(file);
+        Files.writeString(file, "ab".repeat(16) + "\0".repeat(32));
+
+        assertThatThrownBy(() -> MasterSeed.load(file)).hasMessageContaining("contains no seed");
     }
 
     @Test

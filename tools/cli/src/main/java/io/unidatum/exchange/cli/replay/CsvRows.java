@@ -51,9 +51,6 @@ final class CsvRows implements AutoCloseable {
             }
             return null;
         } catch (final UncheckedIOException | IllegalStateException ex) {
-            if (ex.getCause() instanceof TextFile.EncodingException encoding) {
-                throw new UserError(encoding.getMessage());
-            }
             throw new UserError(file + " cannot be read as CSV after line " + parser.getCurrentLineNumber() + ": "
                     + ex.getMessage());
         }

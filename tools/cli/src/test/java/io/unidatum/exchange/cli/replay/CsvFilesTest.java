@@ -45,10 +45,10 @@ class CsvFilesTest {
     }
 
     @Test
-    void namesAWrongEncoding() {
+    void refusesUtf16WithoutAMark() {
         assertThatThrownBy(() -> messages(GOOD.replace("", "\0")))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("messages.csv: the text is not UTF-8");
+                .hasMessageContaining("messages.csv line 1: ");
     }
 
     @Test

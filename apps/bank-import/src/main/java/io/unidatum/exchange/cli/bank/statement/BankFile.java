@@ -1,20 +1,18 @@
 package io.unidatum.exchange.cli.bank.statement;
 
-import com.glaforge.i18n.io.SmartEncodingInputStream;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.runtime.TextFile;
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.input.CharacterSetFilterReader;
+import org.apache.commons.io.input.CharacterFilterReader;
 
 /**
  * A CSV or camt.053 file that has been read. Exactly one of {@code csv} and {@code camt} is null.
@@ -27,10 +25,6 @@ public record BankFile(String hash, Asset asset, Statement statement, CsvFile cs
 
     private static final int MAX_CSV_LENGTH = 2 << 20;
     private static final int PEEKED_LENGTH = 4096;
-    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-
-    /** The decoder does not examine the last bytes of its buffer. */
-    private static final int MARGIN = 8;
 
     /** How workbooks, archives and PDF begin. */
     private static final List<String> OTHER_FORMATS = List.of("PK\003\004", "ÐÏ\021", "\037", "%PDF");
@@ -69,12 +63,9 @@ public record BankFile(String hash, Asset asset, Statement statement, CsvFile cs
         return csv == null || csv.report().confirmed();
     }
 
-    /** Byte order marks, which joined files also have inside, and null characters are no part of the text. */
+    /** Null characters are no part of the text. */
     static Reader open(final byte[] content) throws IOException {
-        final Reader decoded = new SmartEncodingInputStream(
-                        new ByteArrayInputStream(content), content.length + MARGIN, WINDOWS_1252, true)
-                .getReader();
-        return new BufferedReader(new CharacterSetFilterReader(decoded, 0xFEFF, 0));
+        return new BufferedReader(new CharacterFilterReader(TextFile.open(content), 0));
     }
 
     /** Returns whether a text is XML. Skips the blanks before it, which must not precede its declaration. */
