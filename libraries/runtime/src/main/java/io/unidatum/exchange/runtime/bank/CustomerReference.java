@@ -5,6 +5,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.validator.routines.checkdigit.CheckDigitException;
+import org.apache.commons.validator.routines.checkdigit.IBANCheckDigit;
 
 /**
  * The reference that a customer quotes in a bank transfer: a creditor reference of ISO 11649, derived from the account
@@ -32,7 +34,12 @@ public final class CustomerReference {
     public static String of(final long account) {
         final String number = Long.toUnsignedString(account);
         final String body = (LENGTH_OFFSET + number.length()) + number;
-        return PREFIX + Mod97.checkDigits(PREFIX, body) + body;
+        try {
+            // Creditor references have the check digits of IBANs.
+            return PREFIX + IBANCheckDigit.IBAN_CHECK_DIGIT.calculate(PREFIX + "00" + body) + body;
+        } catch (final CheckDigitException ex) {
+            throw new IllegalStateException(ex);
+        }
     }
 
     /** Returns the accounts whose references occur in a text, in any case and grouping. */

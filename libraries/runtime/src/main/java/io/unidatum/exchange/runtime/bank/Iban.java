@@ -4,6 +4,8 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.commons.validator.routines.IBANValidator;
+import org.apache.commons.validator.routines.checkdigit.IBANCheckDigit;
 
 /** Reads international bank account numbers (ISO 13616) as people type them. Stateless. */
 public final class Iban {
@@ -16,6 +18,12 @@ public final class Iban {
     private static final Pattern MIXED_CASE = Pattern.compile("..(?=.*[a-z])(?=.*[A-Z]).*");
 
     private static final Set<String> COUNTRIES = Set.of(Locale.getISOCountries());
+    private static final IBANValidator FORMATS = new IBANValidator();
+
+    static {
+        // The library lacks the registry's change that allows letters in Brazil's bank codes.
+        FORMATS.setValidator("BR", 29, "BR\\d{2}[A-Z0-9]{8}\\d{15}[A-Z0-9]{2}");
+    }
 
     private Iban() {}
 
@@ -37,13 +45,10 @@ public final class Iban {
             return address;
         }
         final String iban = compact.toUpperCase(Locale.ROOT);
-        final String country = iban.substring(0, 2);
-        final IbanFormat format = IbanFormat.of(country);
-        final boolean isIban = !mayBeOfACoin(address, isToBank)
-                && SHAPE.matcher(iban).matches()
-                && (format != null || COUNTRIES.contains(country));
-        if (isIban || format != null && format.resembles(iban)) {
-            check(iban, format);
+        final boolean isIban = !mayBeOfACoin(address, isToBank) && hasShape(iban) && hasCountry(iban);
+        final String fault = isIban || resemblesOne(iban) ? fault(iban) : null;
+        if (fault != null) {
+            throw new IllegalArgumentException("this IBAN is mistyped: " + fault);
         }
         return isIban ? iban : address;
     }
@@ -59,9 +64,12 @@ public final class Iban {
             return false;
         }
         final String iban = text.toUpperCase(Locale.ROOT);
-        final String country = iban.substring(0, 2);
-        final IbanFormat format = IbanFormat.of(country);
-        return (format == null ? COUNTRIES.contains(country) : format.fault(iban) == null) && Mod97.isValid(iban);
+        return hasCountry(iban) && fault(iban) == null;
+    }
+
+    /** Kosovo has IBANs, but no ISO code. */
+    private static boolean hasCountry(final String iban) {
+        return FORMATS.hasValidator(iban) || COUNTRIES.contains(iban.substring(0, 2));
     }
 
     private static boolean mayBeOfACoin(final String address, final boolean isToBank) {
@@ -69,13 +77,22 @@ public final class Iban {
                 && (!isToBank || MIXED_CASE.matcher(address).matches());
     }
 
-    private static void check(final String iban, final IbanFormat format) {
-        final String fault = format == null ? null : format.fault(iban);
-        if (fault != null) {
-            throw new IllegalArgumentException("this IBAN is mistyped: " + fault);
-        }
-        if (!Mod97.isValid(iban)) {
-            throw new IllegalArgumentException("this IBAN is mistyped: its check digits do not match");
-        }
+    /** Whether a text has about the length of its country's IBANs, and more digits than a coin's address has. */
+    private static boolean resemblesOne(final String text) {
+        return FORMATS.hasValidator(text)
+                && Math.abs(text.length() - FORMATS.getValidator(text).getIbanLength()) <= 1
+                && text.chars().filter(Character::isDigit).count() * 2 > text.length();
+    }
+
+    /** Returns what is wrong with an IBAN, in words for the customer, or null if nothing is. */
+    private static String fault(final String iban) {
+        final String others = "those that begin with " + iban.substring(0, 2);
+        return switch (FORMATS.validate(iban)) {
+            case INVALID_LENGTH ->
+                "it has " + iban.length() + " characters, but " + others + " have "
+                        + FORMATS.getValidator(iban).getIbanLength();
+            case INVALID_PATTERN -> "it has a letter where " + others + " have a digit, or the reverse";
+            default -> IBANCheckDigit.IBAN_CHECK_DIGIT.isValid(iban) ? null : "its check digits do not match";
+        };
     }
 }

@@ -3,7 +3,9 @@ package io.unidatum.exchange.runtime.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigInteger;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,9 +35,9 @@ class IbanTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "DEB9370400440532013000 | character 3 must be a digit, not B",
-                "DE8937O400440532013000 | character 7 must be a digit, not O",
-                "GB82W3ST12345698765432 | character 6 must be a letter, not 3",
+                "DEB9370400440532013000 | it has a letter where those that begin with DE have a digit, or the reverse",
+                "DE8937O400440532013000 | it has a letter where those that begin with DE have a digit, or the reverse",
+                "GB82W3ST12345698765432 | it has a letter where those that begin with GB have a digit, or the reverse",
                 "NL91AbNA0417164301 | its check digits do not match",
                 "gb00west12345698765432 | its check digits do not match",
                 "DE8937040044053201300 | it has 21 characters, but those that begin with DE have 22",
@@ -51,7 +53,7 @@ class IbanTest {
     @ValueSource(strings = {"3704004405320130", "37040044053201300000", "37040044O532013000"})
     void shouldRefuseAWrongFormatWhoseCheckDigitsMatch(final String body) {
         assertThatThrownBy(() -> Iban.normalise(withCheckDigits("DE", body), true))
-                .hasMessageContaining("character");
+                .hasMessageContaining("those that begin with DE");
     }
 
     @ParameterizedTest
@@ -67,6 +69,11 @@ class IbanTest {
             })
     void shouldAcceptEachKindOfFormat(final String iban) {
         assertThat(Iban.normalise(iban.replaceAll("....", "$0 "), true)).isEqualTo(iban);
+    }
+
+    @Test
+    void shouldAcceptLettersInABrazilianBankCode() {
+        assertThat(Iban.isValid(withCheckDigits("BR", "0A36B305000010009795493C1"))).isTrue();
     }
 
     @Test
@@ -97,6 +104,9 @@ class IbanTest {
     }
 
     private static String withCheckDigits(final String country, final String body) {
-        return country + Mod97.checkDigits(country, body) + body;
+        final String digits = (body + country + "00").chars()
+                .mapToObj(each -> Integer.toString(Character.digit(each, Character.MAX_RADIX)))
+                .collect(Collectors.joining());
+        return "%s%02d%s".formatted(country, 98 - new BigInteger(digits).mod(BigInteger.valueOf(97)).intValue(), body);
     }
 }
