@@ -7,13 +7,12 @@ import java.security.InvalidKeyException;
 import java.time.Instant;
 import java.util.Locale;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.binary.Base32;
 
 /** Generates and verifies time-based one-time passwords (TOTP) of six digits with a 30-second step. Thread safe. */
 public final class OneTimeCodes {
     /** Length of a TOTP secret in bytes. */
     public static final int SECRET_BYTES = 20;
-
-    private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private static final TimeBasedOneTimePasswordGenerator GENERATOR = new TimeBasedOneTimePasswordGenerator();
 
@@ -58,19 +57,8 @@ public final class OneTimeCodes {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Encodes a secret as Base32 without padding. */
+    /** Encodes a secret as Base32. Its length must be a multiple of five bytes, so that there is no padding. */
     public static String base32(final byte[] bytes) {
-        final StringBuilder text = new StringBuilder();
-        int bits = 0;
-        int value = 0;
-        for (final byte each : bytes) {
-            value = value << 8 | each & 0xff;
-            bits += 8;
-            while (bits >= 5) {
-                bits -= 5;
-                text.append(BASE32.charAt(value >>> bits & 31));
-            }
-        }
-        return text.toString();
+        return new Base32().encodeToString(bytes);
     }
 }

@@ -132,8 +132,9 @@ final class SettingLoader {
         }
         if (!places.isEmpty()) {
             // The setting covers all lines at once, so the operator must learn of all before adding it.
-            throw new UserError(
-                    places.stream().map(place -> place + SyntaxCheck.REFUSAL).collect(Collectors.joining("\nexchange: ")));
+            throw new UserError(places.stream()
+                    .map(place -> place + SyntaxCheck.REFUSAL)
+                    .collect(Collectors.joining("\nexchange: ")));
         }
     }
 

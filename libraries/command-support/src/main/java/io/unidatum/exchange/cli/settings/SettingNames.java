@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /**
  * The names of all settings. They are listed in a resource, because to collect them from every command would slow down
@@ -28,6 +29,8 @@ final class SettingNames {
      * another program's variable.
      */
     private static final int SHORT_NAME = 16;
+
+    private static final DamerauLevenshteinDistance EDITS = new DamerauLevenshteinDistance();
 
     private SettingNames() {}
 
@@ -61,26 +64,7 @@ final class SettingNames {
         final int limit = name.length() < SHORT_NAME ? 1 : 2;
         return ALL.stream()
                 .filter(known -> Math.abs(known.length() - normal.length()) <= limit)
-                .filter(known -> distance(known, normal) <= limit)
-                .min(Comparator.comparingInt(known -> distance(known, normal)));
-    }
-
-    /** The number of insertions, deletions, substitutions and transpositions that turn one text into the other. */
-    private static int distance(final String a, final String b) {
-        final int[][] edits = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                if (i == 0 || j == 0) {
-                    edits[i][j] = i + j;
-                    continue;
-                }
-                final int substituted = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                edits[i][j] = Math.min(substituted, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return edits[a.length()][b.length()];
+                .filter(known -> EDITS.apply(known, normal) <= limit)
+                .min(Comparator.comparingInt(known -> EDITS.apply(known, normal)));
     }
 }

@@ -118,7 +118,7 @@ class SettingSourceTest {
                         file + " sets a name that is not a setting (line 2)",
                         file + ", line 5: BRAND_NAME: this replaces the value of an earlier line",
                         "the environment sets CHEK_URL, which is not a setting: did you mean CHECK_URL?",
- "the environment sets REST_PROT, which is not a setting: did you mean REST_PORT?");
+                        "the environment sets REST_PROT, which is not a setting: did you mean REST_PORT?");
     }
 
     @Test

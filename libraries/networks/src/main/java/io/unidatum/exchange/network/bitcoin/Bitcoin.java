@@ -102,7 +102,7 @@ public final class Bitcoin implements Network {
         if (hash.isEmpty()) {
             return Optional.empty();
         }
-        final byte[] bytes = node.call(HexBytes::read, "getblock", hash.get(), 0);
+        final byte[] bytes = node.call(Bitcoin::bytes, "getblock", hash.get(), 0);
         final List<Change> changes = new ArrayList<>();
         final List<Arrival> arrivals = new ArrayList<>();
         final List<Coin> coins = new ArrayList<>();
@@ -134,10 +134,7 @@ public final class Bitcoin implements Network {
                 .map(id -> RpcCall.of("getrawtransaction", id, 0))
                 .toList();
         return node
-                .tryAll(
-                        parser -> deposits(coins(read(BitcoinReader::transaction, HexBytes.read(parser)))),
-                        calls,
-                        PROBE)
+                .tryAll(parser -> deposits(coins(read(BitcoinReader::transaction, bytes(parser)))), calls, PROBE)
                 .stream()
                 .filter(RpcReply::succeeded)
                 .flatMap(reply -> reply.result().stream())
@@ -198,6 +195,17 @@ public final class Bitcoin implements Network {
             throw new NodeException("the node at " + node.place() + " returned an invalid number", Kind.MALFORMED);
         }
         return value.asLong();
+    }
+
+    private static byte[] bytes(final JsonParser parser) throws IOException {
+        if (parser.currentToken() != JsonToken.VALUE_STRING) {
+            throw new NodeException("the response is not a string", Kind.MALFORMED);
+        }
+        try {
+            return HexFormat.of().parseHex(parser.getText());
+        } catch (final IllegalArgumentException ex) {
+            throw new NodeException("the response is not in hex", Kind.MALFORMED);
+        }
     }
 
     private <T> T read(final Function<byte[], T> reader, final byte[] bytes) throws NodeException {

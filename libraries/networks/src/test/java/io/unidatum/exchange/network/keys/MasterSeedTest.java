@@ -38,7 +38,9 @@ class MasterSeedTest {
                 text.getBytes(StandardCharsets.UTF_8),
                 ("\uFEFF" + text.replace("\n0", "\n\uFEFF0")).getBytes(StandardCharsets.UTF_8),
                 text.getBytes(StandardCharsets.UTF_16))) {
-            assertThat(MasterSeed.load(Files.write(file, content)).bytes()).asHexString().isEqualToIgnoringCase(digits + digits);
+            assertThat(MasterSeed.load(Files.write(file, content)).bytes())
+                    .asHexString()
+                    .isEqualToIgnoringCase(digits + digits);
         }
     }
 

@@ -73,7 +73,8 @@ class IbanTest {
 
     @Test
     void shouldAcceptLettersInABrazilianBankCode() {
-        assertThat(Iban.isValid(withCheckDigits("BR", "0A36B305000010009795493C1"))).isTrue();
+        assertThat(Iban.isValid(withCheckDigits("BR", "0A36B305000010009795493C1")))
+                .isTrue();
     }
 
     @Test
@@ -104,9 +105,14 @@ class IbanTest {
     }
 
     private static String withCheckDigits(final String country, final String body) {
-        final String digits = (body + country + "00").chars()
+        final String digits = (body + country + "00")
+                .chars()
                 .mapToObj(each -> Integer.toString(Character.digit(each, Character.MAX_RADIX)))
                 .collect(Collectors.joining());
-        return "%s%02d%s".formatted(country, 98 - new BigInteger(digits).mod(BigInteger.valueOf(97)).intValue(), body);
+        return "%s%02d%s"
+                .formatted(
+                        country,
+                        98 - new BigInteger(digits).mod(BigInteger.valueOf(97)).intValue(),
+                        body);
     }
 }

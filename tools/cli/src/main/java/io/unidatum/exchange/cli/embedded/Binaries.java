@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.io.FileUtils;
 import org.tukaani.xz.XZInputStream;
 
 /** Extracts binaries from the class path on first use. Each folder or file appears atomically. */
@@ -31,7 +32,7 @@ final class Binaries {
         }
         final Path temporary = folder.resolveSibling(folder.getFileName() + ".tmp");
         try (InputStream in = open(resource, instead)) {
-            FileTree.delete(temporary);
+            FileUtils.deleteDirectory(temporary.toFile());
             try (TarArchiveInputStream tar = new TarArchiveInputStream(new XZInputStream(in))) {
                 for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                     unpack(tar, entry, temporary);

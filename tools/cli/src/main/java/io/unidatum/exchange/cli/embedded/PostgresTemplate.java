@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * A PostgreSQL data folder that is created at build time and copied on first start, because initdb takes seconds. It
@@ -56,8 +59,10 @@ public final class PostgresTemplate {
     }
 
     void copyTo(final Path data, final String password) throws IOException {
-        FileTree.delete(data);
-        FileTree.copy(folder, data);
+        FileUtils.deleteDirectory(data.toFile());
+        // PostgreSQL refuses a folder that others can read, and the copy keeps only the permissions of files.
+        Files.createDirectory(data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PathUtils.copyDirectory(folder, data, StandardCopyOption.COPY_ATTRIBUTES);
         new PostgresTools(binaries)
                 .sql(data, "ALTER USER \"" + USER + "\" PASSWORD '" + password.replace("'", "''") + "'");
     }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Runs PostgreSQL's programs. They refuse to run as root, so when root starts them, they run as an unmapped user in a
@@ -32,7 +33,7 @@ final class PostgresTools {
     /** Creates a data folder, replacing any existing one. */
     void initialise(final Path data, final String user, final String password, final String database)
             throws IOException {
-        FileTree.delete(data);
+        FileUtils.deleteDirectory(data.toFile());
         Files.createDirectories(data.getParent());
         final Path passwordFile = Files.createTempFile(data.getParent(), "postgres", ".tmp");
         try {
