@@ -5,13 +5,15 @@ import io.unidatum.exchange.cli.bank.ImportPreview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.Approval;
 import io.unidatum.exchange.cli.operator.admin.Movement;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
+import io.unidatum.exchange.cli.operator.admin.Words;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,9 +33,6 @@ final class ApprovalService {
 
     /** The form value with which an operator confirms the effect's line that calls a withdrawal not payable. */
     private static final String CONFIRMED = "confirmed";
-
-    /** The actions that keep their reason in PostgreSQL, where the customer sees it. */
-    private static final Set<String> EXPLAINED_TO_CUSTOMERS = Set.of("checks", "end-withdrawal");
 
     private final Object movementLock = new Object();
     private final ConsoleActions actions;
@@ -72,24 +71,34 @@ final class ApprovalService {
      * An action that the operator may execute. {@code reason} indicates whether the operator must enter a reason, which
      * read-only actions do not require.
      */
-    record AvailableAction(String name, List<String> description, List<ActionForm.Field> fields, boolean reason) {}
+    record AvailableAction(
+            String name, List<String> description, List<ActionForm.Field> fields, Words words, boolean reason) {
+        AvailableAction(final ActionForm form) {
+            this(
+                    form.name(),
+                    form.description(),
+                    form.fields(),
+                    form.declaration().words(),
+                    form.declaration().role() != OperatorRole.VIEWER);
+        }
+    }
 
     List<AvailableAction> offered(final ConsoleUser person) {
         return actions.forms().stream()
-                .filter(form -> person.may(Role.of(form.name())))
-                .map(form -> new AvailableAction(
-                        form.name(), form.description(), form.fields(), Role.of(form.name()) != Role.VIEWER))
+                .filter(form -> person.may(form.declaration().role()))
+                .map(AvailableAction::new)
                 .toList();
     }
 
     Review show(final ConsoleUser person, final ActionRequest wish) {
-        require(person, Role.of(wish.action()));
+        require(person, actions.role(wish.action()));
         final AdminRunner.Plan plan = plan(person.name(), wish);
-        if (wish.action().equals("statement")) {
-            audit.noteAccess(person.name(), "looked at a statement: " + plan.command());
+        final String read = actions.declaration(wish.action()).auditedRead();
+        if (read != null) {
+            audit.noteAccess(person.name(), read + ": " + plan.command());
         }
         final Preview shown = shown(person.name(), wish, plan);
-        final Role role = Role.of(wish.action());
+        final OperatorRole role = actions.role(wish.action());
         if (shown.second() == null || people.hasOther(person.name(), role)) {
             return new Review(shown, plan.review());
         }
@@ -99,7 +108,7 @@ final class ApprovalService {
 
     Outcome perform(final ConsoleUser person, final ActionRequest wish) {
         final AdminRunner.Plan plan = recordingRefusal(person, "tried " + wish.action(), wish.reason(), () -> {
-            require(person, Role.of(wish.action()));
+            require(person, actions.role(wish.action()));
             checkReason(wish);
             final AdminRunner.Plan checked = plan(person.name(), wish);
             requireConfirmation(person.name(), wish, checked);
@@ -156,7 +165,7 @@ final class ApprovalService {
                 audit.begin(person, null, "asked for approval: " + shown.command(), wish.reason(), null, 0);
         try {
             actions.awaitApproval(wish.action(), values(person, wish), person);
-            final long id = waiting.add(person, Role.of(wish.action()), wish, shown);
+            final long id = waiting.add(person, actions.role(wish.action()), wish, shown);
             audit.end(entry, "Asked for approval " + id + ": " + firstLine(shown.effect()), true);
             return id;
         } catch (final RuntimeException ex) {
@@ -276,7 +285,9 @@ final class ApprovalService {
     }
 
     private Preview shown(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
-        return new Preview(plan.command(), plan.effect(), fourEyes.approvalReason(person, wish, plan.movement()));
+        final Approval approval = actions.declaration(wish.action()).approval();
+        return new Preview(
+                plan.command(), plan.effect(), fourEyes.approvalReason(person, wish, approval, plan.movement()));
     }
 
     private String execute(
@@ -303,9 +314,9 @@ final class ApprovalService {
     }
 
     /** Adds the reason. For the journal, it gets the operator's name and is truncated; the audit log keeps it whole. */
-    private static Map<String, String> values(final String person, final ActionRequest wish) {
+    private Map<String, String> values(final String person, final ActionRequest wish) {
         final Map<String, String> values = new HashMap<>(wish.values());
-        if (EXPLAINED_TO_CUSTOMERS.contains(wish.action())) {
+        if (actions.declaration(wish.action()).showsReasonToCustomer()) {
             values.put(ActionForm.REASON, wish.reason().replaceAll("\\p{Cc}+", " "));
             return values;
         }
@@ -324,8 +335,8 @@ final class ApprovalService {
         return text.lines().findFirst().orElse("");
     }
 
-    private static void checkReason(final ActionRequest wish) {
-        if (Role.of(wish.action()) != Role.VIEWER && wish.reason().isBlank()) {
+    private void checkReason(final ActionRequest wish) {
+        if (actions.role(wish.action()) != OperatorRole.VIEWER && wish.reason().isBlank()) {
             throw new UserError("give a reason: it goes into the audit log");
         }
         if (wish.reason().length() > MAX_REASON_LENGTH) {
@@ -333,7 +344,7 @@ final class ApprovalService {
         }
     }
 
-    private static void require(final ConsoleUser person, final Role role) {
+    private static void require(final ConsoleUser person, final OperatorRole role) {
         if (!person.may(role)) {
             throw new RequestRefusal(403, "ROLE_NEEDED", "this needs the role " + role.word());
         }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -98,7 +98,7 @@ final class AuditLog implements AutoCloseable {
         static String hide(final String text) {
             return text == null
                     ? null
-                    : text.replaceAll("(" + SEARCH + "|" + AdminRunner.PAYEE + ").*", "$1…")
+                    : text.replaceAll("(" + SEARCH + "|" + ActionForm.PAYEE + ").*", "$1…")
                             .replaceAll("[^\\s'\"<(]+@[^\\s'\">)]+", "…@…");
         }
     }

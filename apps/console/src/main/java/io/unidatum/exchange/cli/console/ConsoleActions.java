@@ -1,9 +1,13 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.Declaration;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The actions of the operators' page: those of {@code exchange admin}, and {@link OperatorActions}. Thread safe. */
@@ -19,6 +23,27 @@ final class ConsoleActions {
     List<ActionForm> forms() {
         return Stream.concat(runner.forms().stream(), OperatorActions.FORMS.stream())
                 .toList();
+    }
+
+    /**
+     * Returns what an action declares.
+     *
+     * @throws UserError if the page has no such action.
+     */
+    Declaration declaration(final String action) {
+        return find(action).orElseThrow(() -> new UserError("there is no action " + action));
+    }
+
+    /** Returns the role that an action needs. Only an owner learns that there is no such action. */
+    OperatorRole role(final String action) {
+        return find(action).map(Declaration::role).orElse(OperatorRole.OWNER);
+    }
+
+    private Optional<Declaration> find(final String action) {
+        return forms().stream()
+                .filter(form -> form.name().equals(action))
+                .map(ActionForm::declaration)
+                .findFirst();
     }
 
     AdminRunner.Plan plan(final String action, final Map<String, String> values, final String by) {

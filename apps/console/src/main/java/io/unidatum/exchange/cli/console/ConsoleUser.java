@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
  * @param secret the TOTP secret in hex, or null if there is no password.
  * @param invited the time in epoch milliseconds up to which invitations for this name are invalid.
  */
-record ConsoleUser(String name, Set<Role> roles, String password, String secret, long invited) {
+record ConsoleUser(String name, Set<OperatorRole> roles, String password, String secret, long invited) {
     /** Names are short because they prefix each reason in the journal, which is limited to 64 characters. */
     private static final String FORM = "[a-z][a-z0-9.-]{1,15}";
 
@@ -30,13 +31,13 @@ record ConsoleUser(String name, Set<Role> roles, String password, String secret,
         return name;
     }
 
-    boolean may(final Role role) {
+    boolean may(final OperatorRole role) {
         return roles.contains(role);
     }
 
     /** Returns whether this operator may see customer identities. */
     boolean seesCustomers() {
-        return may(Role.SUPPORT) || may(Role.TREASURY);
+        return may(OperatorRole.SUPPORT) || may(OperatorRole.TREASURY);
     }
 
     /** Returns a record with no roles. It is kept so that earlier invitations for this name stay invalid. */
@@ -45,12 +46,12 @@ record ConsoleUser(String name, Set<Role> roles, String password, String secret,
     }
 
     /** Returns this user with other roles, and without the invitations that were made until {@code now}. */
-    ConsoleUser with(final Set<Role> newRoles, final long now) {
+    ConsoleUser with(final Set<OperatorRole> newRoles, final long now) {
         return new ConsoleUser(name, newRoles, password, secret, Math.max(invited, now));
     }
 
     /** Like {@link #with}, but adds no role. */
-    ConsoleUser keeping(final Set<Role> kept, final long now) {
+    ConsoleUser keeping(final Set<OperatorRole> kept, final long now) {
         return with(roles.stream().filter(kept::contains).collect(Collectors.toSet()), now);
     }
 

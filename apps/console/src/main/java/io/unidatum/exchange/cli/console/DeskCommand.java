@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Passwords;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.serving.Serving;
@@ -119,7 +120,7 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
             if (gateway.ctx.testAccounts) {
                 // Anyone can already use the test accounts of this exchange, so it is safe to print an invitation.
                 final Invitation invitation =
-                        new Invitation("developer", EnumSet.allOf(Role.class), System.currentTimeMillis());
+                        new Invitation("developer", EnumSet.allOf(OperatorRole.class), System.currentTimeMillis());
                 print("The operators' page, link valid for an hour: " + link(key, invitation));
             }
             return running;
@@ -128,7 +129,9 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
 
     private void invite(final Ed25519Key key) {
         final Invitation invitation = new Invitation(
-                ConsoleUser.checkName(invited), roles == null ? null : Role.parse(roles), System.currentTimeMillis());
+                ConsoleUser.checkName(invited),
+                roles == null ? null : OperatorRole.parse(roles),
+                System.currentTimeMillis());
         // The page decides when the link is opened. This only refuses early what the page would refuse.
         invitation.grant(new PeopleFile(folder().resolve(PeopleFile.NAME)));
         // The first invitation takes nothing away, so it need not wait for the page's first start.

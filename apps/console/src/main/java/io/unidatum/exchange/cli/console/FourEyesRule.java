@@ -1,19 +1,15 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.cli.operator.admin.Approval;
 import io.unidatum.exchange.cli.operator.admin.Movement;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Set;
 
 /** Decides whether an action needs a second operator's approval. Thread safe. */
 final class FourEyesRule {
     static final Duration LIMIT_WINDOW = Duration.ofDays(1);
-
-    /** Actions that grant access. They always need approval, because the access could be used to bypass this rule. */
-    private static final Set<String> ACCESS =
-            Set.of("principal", "api-key", "people reset-second-factor", "people change-email");
 
     private final Map<String, Long> limits;
     private final OperatorActions operators;
@@ -33,22 +29,16 @@ final class FourEyesRule {
     }
 
     /** The reason why an action needs a second person; null if it needs none. */
-    String approvalReason(final String person, final ApprovalService.ActionRequest wish, final Movement movement) {
-        final String action = wish.action();
-        if (ACCESS.contains(action) || operators.givesAccess(action, wish.values())) {
-            return "it gives access";
+    String approvalReason(
+            final String person,
+            final ApprovalService.ActionRequest wish,
+            final Approval approval,
+            final Movement movement) {
+        if (approval.isAlwaysNeeded()) {
+            return approval.reason();
         }
-        if (action.equals("people close")) {
-            return "it cannot be undone";
-        }
-        if (action.equals("close-account")) {
-            return "it closes an account, and may move its dust";
-        }
-        if (action.equals("deposit-instructions")) {
-            return "it tells customers where to send money";
-        }
-        if (action.startsWith("held ")) {
-            return "it decides on a held item";
+        if (operators.addsRoles(wish.action(), wish.values())) {
+            return Approval.GIVES_ACCESS.reason();
         }
         if (movement == null) {
             return null;

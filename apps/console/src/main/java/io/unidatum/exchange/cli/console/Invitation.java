@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.console;
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -23,14 +24,14 @@ import java.util.stream.Collectors;
  * @param made the creation time in epoch milliseconds.
  * @param owners the owners who have requested and approved it on the page; empty if it is from the command line.
  */
-record Invitation(String name, Set<Role> roles, long made, List<String> owners) {
+record Invitation(String name, Set<OperatorRole> roles, long made, List<String> owners) {
     static final Duration LIFETIME = Duration.ofHours(1);
 
     private static final String SAME_ROLES = "same";
     private static final String DOMAIN = "io.unidatum.exchange invitation v1\n";
     private static final String SECRET_DOMAIN = "io.unidatum.exchange second factor v1\n";
 
-    Invitation(final String name, final Set<Role> roles, final long made) {
+    Invitation(final String name, final Set<OperatorRole> roles, final long made) {
         this(name, roles, made, List.of());
     }
 
@@ -39,10 +40,11 @@ record Invitation(String name, Set<Role> roles, long made, List<String> owners) 
      *
      * @throws RequestRefusal if it has been used or replaced, or if the access of one of its owners has changed.
      */
-    Set<Role> grant(final PeopleFile people) {
+    Set<OperatorRole> grant(final PeopleFile people) {
         // An owner has seen the link, and must not come back through it after being removed.
-        final boolean hasOwners =
-                owners.stream().map(people::record).allMatch(owner -> owner.may(Role.OWNER) && owner.invited() < made);
+        final boolean hasOwners = owners.stream()
+                .map(people::record)
+                .allMatch(owner -> owner.may(OperatorRole.OWNER) && owner.invited() < made);
         final ConsoleUser before = people.record(name);
         if (before.invited() >= made || !hasOwners) {
             throw invalid();
@@ -50,23 +52,24 @@ record Invitation(String name, Set<Role> roles, long made, List<String> owners) 
         if (roles != null) {
             return roles;
         }
-        if (before.may(Role.VIEWER)) {
+        if (before.may(OperatorRole.VIEWER)) {
             return before.roles();
         }
-        if (people.hasOther(name, Role.VIEWER)) {
+        if (people.hasOther(name, OperatorRole.VIEWER)) {
             throw new UserError(name + " is not an operator yet, so the invitation must name the roles with --roles");
         }
-        return EnumSet.allOf(Role.class);
+        return EnumSet.allOf(OperatorRole.class);
     }
 
     String describe() {
-        return name + (roles == null ? " without naming roles" : " as " + Role.words(roles));
+        return name + (roles == null ? " without naming roles" : " as " + OperatorRole.words(roles));
     }
 
     /** Returns all fields as words that are separated by spaces. */
     String text() {
-        final String roleWords =
-                roles == null ? SAME_ROLES : roles.stream().map(Role::word).collect(Collectors.joining(","));
+        final String roleWords = roles == null
+                ? SAME_ROLES
+                : roles.stream().map(OperatorRole::word).collect(Collectors.joining(","));
         return (made + " " + name + " " + roleWords + " " + String.join(" ", owners)).strip();
     }
 
@@ -74,7 +77,7 @@ record Invitation(String name, Set<Role> roles, long made, List<String> owners) 
         final List<String> words = List.of(text.split(" "));
         return new Invitation(
                 words.get(1),
-                words.get(2).equals(SAME_ROLES) ? null : Role.parse(words.get(2)),
+                words.get(2).equals(SAME_ROLES) ? null : OperatorRole.parse(words.get(2)),
                 Long.parseLong(words.get(0)),
                 words.subList(3, words.size()));
     }

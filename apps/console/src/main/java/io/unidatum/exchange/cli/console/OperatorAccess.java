@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.Set;
@@ -44,16 +45,17 @@ final class OperatorAccess {
 
     /** Ends the name's earlier invitations, and takes away the roles that a new one leaves out. */
     synchronized void invited(final Invitation invitation) {
-        final Set<Role> kept = invitation.roles() == null ? EnumSet.allOf(Role.class) : invitation.roles();
+        final Set<OperatorRole> kept =
+                invitation.roles() == null ? EnumSet.allOf(OperatorRole.class) : invitation.roles();
         store(people.record(invitation.name()).keeping(kept, invitation.made() - 1));
     }
 
     /** Takes away all roles but the given ones, and grants none. */
-    synchronized void restrict(final String name, final Set<Role> kept) {
+    synchronized void restrict(final String name, final Set<OperatorRole> kept) {
         store(people.record(name).keeping(kept, clock.millis()));
     }
 
-    synchronized void setRoles(final String name, final Set<Role> roles) {
+    synchronized void setRoles(final String name, final Set<OperatorRole> roles) {
         store(people.active(name).with(roles, clock.millis()));
     }
 
@@ -73,7 +75,7 @@ final class OperatorAccess {
 
     private void store(final ConsoleUser person) {
         final String name = person.name();
-        if (people.record(name).may(Role.SUPPORT) && !person.may(Role.SUPPORT)) {
+        if (people.record(name).may(OperatorRole.SUPPORT) && !person.may(OperatorRole.SUPPORT)) {
             supportRequests.add(name);
         }
         people.put(person);

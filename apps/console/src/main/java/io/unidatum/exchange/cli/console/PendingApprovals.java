@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -38,7 +39,7 @@ final class PendingApprovals {
             long id,
             String person,
             long time,
-            Role role,
+            OperatorRole role,
             ApprovalService.ActionRequest wish,
             ApprovalService.Preview shown,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ended) {
@@ -66,7 +67,7 @@ final class PendingApprovals {
     /** Stores a request and returns its id. */
     synchronized long add(
             final String person,
-            final Role role,
+            final OperatorRole role,
             final ApprovalService.ActionRequest wish,
             final ApprovalService.Preview shown) {
         endExpired();

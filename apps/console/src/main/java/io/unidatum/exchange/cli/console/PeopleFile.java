@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +37,14 @@ final class PeopleFile {
     /** Returns an operator who can log in, and throws if there is none of this name. */
     ConsoleUser active(final String name) {
         final ConsoleUser person = record(name);
-        if (!person.may(Role.VIEWER)) {
+        if (!person.may(OperatorRole.VIEWER)) {
             throw new UserError("there is no operator named " + name);
         }
         return person;
     }
 
     /** Returns whether anybody but the named operator has a role. */
-    synchronized boolean hasOther(final String name, final Role role) {
+    synchronized boolean hasOther(final String name, final OperatorRole role) {
         return people.values().stream()
                 .anyMatch(person -> person.may(role) && !person.name().equals(name));
     }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.console;
 
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class PeopleService {
 
     ConsoleUser person(final LoginSessions.Session session) {
         final ConsoleUser person = people.find(session.name());
-        return person != null && person.may(Role.VIEWER) ? person : null;
+        return person != null && person.may(OperatorRole.VIEWER) ? person : null;
     }
 
     Object previewInvitation(final Call call) {
@@ -50,7 +51,7 @@ final class PeopleService {
     Object accept(final Call call) {
         final ConsoleUser person =
                 logins.accept(call.text("token", ""), call.text("password"), call.text("code"), call.address());
-        return begin(person, call, "accepted an invitation as " + Role.words(person.roles()));
+        return begin(person, call, "accepted an invitation as " + OperatorRole.words(person.roles()));
     }
 
     Object logIn(final Call call) {
@@ -73,7 +74,7 @@ final class PeopleService {
     Object end(final Call call) {
         final long id =
                 call.body().has("id") ? call.number("id") : call.session().id();
-        final boolean isOwner = call.person().may(Role.OWNER);
+        final boolean isOwner = call.person().may(OperatorRole.OWNER);
         final String name = call.person().name();
         sessions.take(session ->
                         session.id() == id && (isOwner || session.name().equals(name)))
@@ -83,12 +84,12 @@ final class PeopleService {
     }
 
     Object list(final Call call) {
-        final boolean isOwner = call.person().may(Role.OWNER);
+        final boolean isOwner = call.person().may(OperatorRole.OWNER);
         final Map<String, Object> response = new LinkedHashMap<>();
         response.put(
                 "people",
                 people.all().stream()
-                        .filter(person -> person.may(Role.VIEWER))
+                        .filter(person -> person.may(OperatorRole.VIEWER))
                         .map(person -> Map.of("name", person.name(), "roles", person.roles()))
                         .toList());
         final List<LoginSessions.Session> seen = sessions.all().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ class AuditServiceTest {
 
     private Path file;
     private AuditLog log;
-    private Role role = Role.SUPPORT;
+    private OperatorRole role = OperatorRole.SUPPORT;
     private Instant now = Instant.parse("2026-12-20T23:30:00Z");
 
     @BeforeEach
@@ -58,7 +59,7 @@ class AuditServiceTest {
         log.note("ana", AuditLog.SEARCH + "petra");
         assertThat(ids("find", "petra")).containsExactly(1L);
 
-        role = Role.VIEWER;
+        role = OperatorRole.VIEWER;
         assertThat(ids("find", "petra")).isEmpty();
         assertThat(csv(Map.of())).contains("looked for customers").doesNotContain("petra");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -40,7 +41,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
 
     @Test
     void shouldRequireTwoOwnersToInviteAnOperator() {
-        enter("dirk", Role.OWNER);
+        enter("dirk", OperatorRole.OWNER);
         visit("people");
         browser.click("#invite");
         browser.type("#field-name", "Cy");
@@ -51,7 +52,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
         browser.type("#field-name", "cy");
         confirm("joins on Monday", "waiting for a second person");
 
-        enter("dora", Role.OWNER);
+        enter("dora", OperatorRole.OWNER);
         approve("Invite cy as support, markets");
         browser.awaitText("#result", exchange.url("#invitation="));
         operator = null;
@@ -61,7 +62,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
 
     @Test
     void shouldChangeRolesAndRemoveAnOperatorWithAReason() {
-        enter("rolf", Role.SUPPORT, Role.MARKETS);
+        enter("rolf", OperatorRole.SUPPORT, OperatorRole.MARKETS);
         visit("people");
         choose("rolf-as-viewer-support-markets", "change-roles");
         browser.click("#choice-markets");
@@ -113,7 +114,7 @@ abstract class ConsoleAccessCases extends ConsoleCases {
         browser.choose("#field-spend + select", "USD");
         confirm("for a bot", "waiting for a second person");
 
-        enter("eve", Role.OWNER);
+        enter("eve", OperatorRole.OWNER);
         approve("Create API key of account 1006: read, trade. It may spend USD=100/day");
         browser.awaitText("#result", "secret:");
         final String made = browser.text("#result");

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
@@ -84,7 +85,7 @@ class ConsoleApiTest {
     void shouldHaltAMarketOnlyWithTheRoleAndRecordTheReason() throws Exception {
         final String halt = """
                 {"action": "halt", "values": {"SYMBOL": "ETH/USD"}, "reason": "news"}""";
-        final Operator max = Operator.enrol("max", Role.MARKETS);
+        final Operator max = Operator.enrol("max", OperatorRole.MARKETS);
 
         assertThat(Operator.enrol("lou").post("actions/perform", halt).errorCode())
                 .isEqualTo("ROLE_NEEDED");
@@ -99,7 +100,7 @@ class ConsoleApiTest {
 
     @Test
     void shouldMoveALargeAmountOnlyWhenASecondOperatorApproves() throws Exception {
-        final Operator ana = Operator.enrol("ana", Role.TREASURY);
+        final Operator ana = Operator.enrol("ana", OperatorRole.TREASURY);
         final RestResponse asked = ana.post("actions/perform", """
                 {"action": "adjust", "values": {"ACCOUNT": "1003", "ASSET": "USD", "AMOUNT": "-500"},
                  "reason": "booked twice"}""");
@@ -108,7 +109,7 @@ class ConsoleApiTest {
         assertThat(ana.post("actions/approve", request).errorCode()).isEqualTo("SECOND_PERSON");
         assertThat(dollarsOf(ana.get("account?account=1003"))).isEqualTo("1000000");
 
-        assertThat(Operator.enrol("ben", Role.TREASURY)
+        assertThat(Operator.enrol("ben", OperatorRole.TREASURY)
                         .post("actions/approve", request)
                         .text("result"))
                 .contains("is adjusted by -500 USD");
@@ -122,7 +123,7 @@ class ConsoleApiTest {
                 {"action": "end-withdrawal", "values": {"ID": "%d", "--failed": "true"}, "reason": "wrong IBAN"}""";
         final String payment = """
                 {"action": "end-withdrawal", "values": {"ID": "%d", "--completed": "wire-3"}, "reason": "paid"}""";
-        final Operator tom = Operator.enrol("tom", Role.TREASURY);
+        final Operator tom = Operator.enrol("tom", OperatorRole.TREASURY);
         exchange.trade(List.of(
                 requestWithdrawal(1001, USD, 20 * ONE, "DE03"), requestWithdrawal(1001, USD, 20 * ONE, "DE03")));
         final long id = exchange.number("SELECT max(withdrawal_id) FROM withdrawals");
@@ -139,7 +140,7 @@ class ConsoleApiTest {
 
     @Test
     void shouldMarkAnUnpayableWithdrawalAsPaidOnlyIfItsObstaclesAreConfirmed() throws Exception {
-        final Operator una = Operator.enrol("una", Role.TREASURY);
+        final Operator una = Operator.enrol("una", OperatorRole.TREASURY);
         final long id = withdraw(20, "waiting");
         final String payment = "'ID': '" + id + "', '--completed': 'wire-4'";
 
@@ -165,7 +166,7 @@ class ConsoleApiTest {
     @Test
     @Slow
     void shouldNeitherOfferNorRefundAWithdrawalWhosePaymentAwaitsApproval() throws Exception {
-        final Operator ava = Operator.enrol("ava", Role.TREASURY);
+        final Operator ava = Operator.enrol("ava", OperatorRole.TREASURY);
         final long id = withdraw(500, "accepted");
         final long other = withdraw(500, "accepted");
         final String payment = "'ID': '%d', '--completed': 'wire-6'";
@@ -184,7 +185,7 @@ class ConsoleApiTest {
 
         final String second =
                 ava.perform("end-withdrawal", payment.formatted(id)).text("waiting");
-        assertThat(Operator.enrol("bo", Role.TREASURY)
+        assertThat(Operator.enrol("bo", OperatorRole.TREASURY)
                         .post("actions/approve", "{\"id\": " + second + "}")
                         .text("result"))
                 .contains("is completed");
@@ -193,14 +194,14 @@ class ConsoleApiTest {
     @Test
     @Slow
     void shouldStopAWithdrawalWhoseRefundAwaitsApproval() throws Exception {
-        final Operator cy = Operator.enrol("cy", Role.TREASURY);
+        final Operator cy = Operator.enrol("cy", OperatorRole.TREASURY);
         final long id = withdraw(500, "accepted");
         final String request = cy.perform(
                         "end-withdrawal", "'ID': '" + id + "', '--failed': 'true', '--unpaid': 'true'")
                 .text("waiting");
 
         assertThat(listed(cy, id)).contains("\"payable\":false", "it has been cancelled or refused");
-        assertThat(Operator.enrol("di", Role.TREASURY)
+        assertThat(Operator.enrol("di", OperatorRole.TREASURY)
                         .post("actions/approve", "{\"id\": " + request + "}")
                         .text("result"))
                 .contains("has failed");
@@ -213,7 +214,7 @@ class ConsoleApiTest {
         final String reason =
                 "Имя получателя не совпадает с владельцем счёта. ".repeat(6).strip();
 
-        Operator.enrol("eli", Role.TREASURY).post("actions/perform", """
+        Operator.enrol("eli", OperatorRole.TREASURY).post("actions/perform", """
                 {"action": "checks", "values": {"WHAT": "withdrawal", "WHICH": "%d", "--refuse": "true"},
                  "reason": "%s"}""".formatted(id, reason));
 
@@ -225,18 +226,18 @@ class ConsoleApiTest {
     @Slow
     void shouldNotApproveAPaymentThatHasBecomeUnpayable() throws Exception {
         final long id = withdraw(500, "accepted");
-        final String request = Operator.enrol("vic", Role.TREASURY)
+        final String request = Operator.enrol("vic", OperatorRole.TREASURY)
                 .perform("end-withdrawal", "'ID': '" + id + "', '--completed': 'wire-5'")
                 .text("waiting");
         exchange.execute("UPDATE withdrawal_checks SET state = 'refused' WHERE withdrawal_id = " + id);
 
-        assertThat(Operator.enrol("wes", Role.TREASURY)
+        assertThat(Operator.enrol("wes", OperatorRole.TREASURY)
                         .post("actions/approve", "{\"id\": " + request + "}")
                         .body()
                         .toString())
                 .contains("its effect has changed", "Not payable: it has been cancelled or refused");
 
-        final Operator xia = Operator.enrol("xia", Role.TREASURY);
+        final Operator xia = Operator.enrol("xia", OperatorRole.TREASURY);
         xia.post("actions/refuse", "{\"id\": " + request + "}");
         assertThat(listed(xia, id)).doesNotContain("it has been marked as paid");
     }
@@ -248,7 +249,7 @@ class ConsoleApiTest {
         exchange.execute("""
                 INSERT INTO people.person (email, email_key, account)
                 VALUES ('zoe@example.org', 'zoe@example.org', 1001)""");
-        final Operator sue = Operator.enrol("sue", Role.SUPPORT);
+        final Operator sue = Operator.enrol("sue", OperatorRole.SUPPORT);
 
         assertThat(sue.get("search?find=zoe").at("/hits/0/account").asText()).isEqualTo("1001");
         assertThat(sue.get("account/lists?account=1001&lists=fills").get("fills"))
@@ -258,8 +259,8 @@ class ConsoleApiTest {
     @Test
     @Slow
     void shouldCloseAnAccountWithDustAndFlagMoneyThatReachesIt() throws Exception {
-        final Operator kim = Operator.enrol("kim", Role.SUPPORT, Role.TREASURY);
-        final Operator lee = Operator.enrol("lee", Role.SUPPORT);
+        final Operator kim = Operator.enrol("kim", OperatorRole.SUPPORT, OperatorRole.TREASURY);
+        final Operator lee = Operator.enrol("lee", OperatorRole.SUPPORT);
         kim.perform("create-account", "'ACCOUNT': '1900'");
         kim.perform("adjust", "'ACCOUNT': '1900', 'ASSET': 'USD', 'AMOUNT': '0.00000001'");
         assertThat(kim.perform("close-account", "'ACCOUNT': '1002'").body().toString())
@@ -300,7 +301,7 @@ class ConsoleApiTest {
             out.write(rows.getBytes(StandardCharsets.UTF_8));
         }
         final String upload = Base64.getEncoder().encodeToString(packed.toByteArray());
-        final Operator ida = Operator.enrol("ida", Role.TREASURY);
+        final Operator ida = Operator.enrol("ida", OperatorRole.TREASURY);
 
         assertThat(ida.post("actions/show", request.formatted(local, "")).body().toString())
                 .as("the host's files are not read")
@@ -308,11 +309,11 @@ class ConsoleApiTest {
         final RestResponse shown = ida.post("actions/show", request.formatted("december.csv", upload));
         final RestResponse asked = ida.post("actions/perform", request.formatted("december.csv", upload));
         final String approval = "{\"id\": " + asked.text("waiting") + "}";
-        final Operator jon = Operator.enrol("jon", Role.TREASURY);
+        final Operator jon = Operator.enrol("jon", OperatorRole.TREASURY);
         assertThat(shown.body().at("/review/rows")).hasSize(2);
         assertThat(jon.post("actions/show-waiting", approval).body().path("review"))
                 .isEqualTo(shown.body().path("review"));
-        assertThat(Operator.enrol("joy", Role.SUPPORT)
+        assertThat(Operator.enrol("joy", OperatorRole.SUPPORT)
                         .post("actions/show-waiting", approval)
                         .status())
                 .isEqualTo(403);
@@ -334,7 +335,7 @@ class ConsoleApiTest {
 
     @Test
     void shouldKeepAnOperatorsRolesInANewInvitation() throws Exception {
-        Operator.enrol("bea", Role.SUPPORT);
+        Operator.enrol("bea", OperatorRole.SUPPORT);
 
         assertThat(Operator.accept(inviteOnHost("bea")).roles()).isEqualTo("[viewer,support]");
         assertThatThrownBy(() -> inviteOnHost("bae")).hasMessageContaining("must name the roles");
@@ -342,7 +343,7 @@ class ConsoleApiTest {
 
     @Test
     void shouldEndTheRolesThatAnInvitationOnTheHostLeavesOut() throws Exception {
-        final Operator cal = Operator.enrol("cal", Role.SUPPORT, Role.TREASURY);
+        final Operator cal = Operator.enrol("cal", OperatorRole.SUPPORT, OperatorRole.TREASURY);
         final String request = cal.perform("adjust", "'ACCOUNT': '1002', 'ASSET': 'USD', 'AMOUNT': '500'")
                 .text("waiting");
         final String earlier = inviteOnHost("cal", "--roles", "treasury,support,owner");
@@ -351,7 +352,7 @@ class ConsoleApiTest {
 
         assertThat(cal.roles()).isEqualTo("[viewer,support]");
         assertThat(open(earlier).errorCode()).isEqualTo("INVITATION_OVER");
-        assertThat(Operator.enrol("cat", Role.TREASURY).approve(request).errorCode())
+        assertThat(Operator.enrol("cat", OperatorRole.TREASURY).approve(request).errorCode())
                 .isEqualTo("NOT_FOUND");
         assertThat(cal.get("audit").toString())
                 .contains("invited cal as support, markets", "ended approval " + request + " of cal");
@@ -360,9 +361,9 @@ class ConsoleApiTest {
 
     @Test
     void shouldTakeARoleAwayAtOnceAndGiveOneOnlyWithApproval() throws Exception {
-        final Operator dan = Operator.enrol("dan", Role.SUPPORT, Role.TREASURY);
-        final Operator one = Operator.enrol("don", Role.OWNER);
-        final Operator two = Operator.enrol("dot", Role.OWNER);
+        final Operator dan = Operator.enrol("dan", OperatorRole.SUPPORT, OperatorRole.TREASURY);
+        final Operator one = Operator.enrol("don", OperatorRole.OWNER);
+        final Operator two = Operator.enrol("dot", OperatorRole.OWNER);
         final String stale = one.perform("set-roles", "'NAME': 'dan', 'ROLES': 'support,treasury,markets'")
                 .text("waiting");
 
@@ -382,8 +383,8 @@ class ConsoleApiTest {
 
     @Test
     void shouldEndARemovedOperatorsRequestsAndInvitations() throws Exception {
-        final Operator eda = Operator.enrol("eda", Role.values());
-        final Operator eve = Operator.enrol("eve", Role.values());
+        final Operator eda = Operator.enrol("eda", OperatorRole.values());
+        final Operator eve = Operator.enrol("eve", OperatorRole.values());
         final String request = eda.perform("adjust", "'ACCOUNT': '1002', 'ASSET': 'USD', 'AMOUNT': '500'")
                 .text("waiting");
         final String link = eda.approve(eve.perform("invite", "'NAME': 'emil', 'ROLES': 'owner'")
@@ -408,10 +409,10 @@ class ConsoleApiTest {
     @Test
     void shouldKeepAWithdrawalUnpayableThatARemovedOperatorHasMarkedAsPaid() throws Exception {
         final long id = withdraw(500, "accepted");
-        final String request = Operator.enrol("fay", Role.TREASURY)
+        final String request = Operator.enrol("fay", OperatorRole.TREASURY)
                 .perform("end-withdrawal", "'ID': '" + id + "', '--completed': 'wire-7'")
                 .text("waiting");
-        final Operator fox = Operator.enrol("fox", Role.OWNER, Role.TREASURY);
+        final Operator fox = Operator.enrol("fox", OperatorRole.OWNER, OperatorRole.TREASURY);
 
         fox.perform("remove-operator", "'NAME': 'fay'");
         Operator.accept(inviteOnHost("fay", "--roles", "treasury"));
@@ -424,8 +425,8 @@ class ConsoleApiTest {
 
     @Test
     void shouldRecordRefusalsAndEndedSessions() throws Exception {
-        final Operator gia = Operator.enrol("gia", Role.TREASURY);
-        final Operator gus = Operator.enrol("gus", Role.OWNER);
+        final Operator gia = Operator.enrol("gia", OperatorRole.TREASURY);
+        final Operator gus = Operator.enrol("gus", OperatorRole.OWNER);
         final String request = gia.perform("adjust", "'ACCOUNT': '1002', 'ASSET': 'USD', 'AMOUNT': '500'")
                 .text("waiting");
         gus.approve(request);
@@ -451,7 +452,7 @@ class ConsoleApiTest {
                 {"action": "end-withdrawal", "values": {"ID": "%d", "--completed": "wire-8", "--network-fee": "1.01"}}
                 """.formatted(withdraw(20, "accepted"));
 
-        assertThat(Operator.enrol("hal", Role.TREASURY)
+        assertThat(Operator.enrol("hal", OperatorRole.TREASURY)
                         .post("actions/show", payment)
                         .body()
                         .toString())
@@ -495,7 +496,7 @@ class ConsoleApiTest {
 
     /** A logged-in operator's session cookie. */
     private record Operator(String cookie) {
-        static Operator enrol(final String name, final Role... roles) throws IOException, InterruptedException {
+        static Operator enrol(final String name, final OperatorRole... roles) throws IOException, InterruptedException {
             return accept(exchange.invite(name, roles));
         }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.fixtures.web.Browser;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,7 +15,7 @@ import org.openqa.selenium.Keys;
 abstract class ConsoleCases {
     static final String PASSWORD = "correct horse battery";
     static final String MARKUP = "<img src=x onerror=alert(1)>";
-    private static final Role[] ALL = Role.values();
+    private static final OperatorRole[] ALL = OperatorRole.values();
 
     static Path folder;
     static Browser browser;
@@ -39,7 +40,7 @@ abstract class ConsoleCases {
         browser.run("history.replaceState(null, '', '#" + view + "'); dispatchEvent(new Event('hashchange'))");
     }
 
-    static void enter(final String name, final Role... roles) {
+    static void enter(final String name, final OperatorRole... roles) {
         final String token = exchange.invite(name, roles);
         browser.open(exchange.url("#invitation=" + token));
         browser.awaitText("#view", "You are " + name);

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.accounts.Passwords;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -123,8 +124,8 @@ final class ConsoleExchange implements AutoCloseable {
         return "http://127.0.0.1:" + port() + "/" + path;
     }
 
-    String invite(final String name, final Role... roles) {
-        return new Invitation(name, EnumSet.of(Role.VIEWER, roles), System.currentTimeMillis())
+    String invite(final String name, final OperatorRole... roles) {
+        return new Invitation(name, EnumSet.of(OperatorRole.VIEWER, roles), System.currentTimeMillis())
                 .sign(cluster.operatorKey());
     }
 

@@ -5,6 +5,7 @@ import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                   body: JSON.stringify({id})}).then((answer) => answer.text())""");
         assertThat(own).asString().contains("another person must approve");
 
-        enter("ben", Role.TREASURY);
+        enter("ben", OperatorRole.TREASURY);
         approve("booked twice");
         browser.awaitText("#notices", "is adjusted by -500 USD (sequence ");
         browser.open(exchange.url("#customer/1004"));
@@ -68,13 +69,13 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                 INSERT INTO held_items (kind, item, network, reason, detail)
                 VALUES ('block', 'ethereum:0x12', 'ethereum', 'it could not be read', '%s')
                 RETURNING held_id""".formatted(MARKUP));
-        enter("hedda", Role.TREASURY);
+        enter("hedda", OperatorRole.TREASURY);
         browser.awaitText(".waiting", "It could not be read: " + MARKUP);
         browser.click("#release-held-" + item);
         confirm("the node is repaired", "waiting for a second person");
         assertThat(exchange.number("SELECT held_id FROM held_items_open")).isEqualTo(item);
 
-        enter("helge", Role.TREASURY);
+        enter("helge", OperatorRole.TREASURY);
         approve("the node is repaired");
         browser.awaitText("#notices", "Item " + item + " is released");
         assertThat(exchange.number("SELECT held_id FROM held_items"
@@ -96,7 +97,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                 INSERT INTO people.customer_check
                 SELECT person_id, 'waiting', '', 'checks' FROM people.person WHERE account IS NULL""");
 
-        enter("gil", Role.TREASURY);
+        enter("gil", OperatorRole.TREASURY);
         browser.awaitText(".waiting", "New customer ida@example.com");
         assertThat(browser.findings(".waiting")).isEmpty();
         decide("#accept-customer-halexamplecom", "The customer hal@example.com is accepted");
@@ -142,7 +143,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         final long first = exchange.number("SELECT min(withdrawal_id) FROM withdrawals WHERE account_id = 1009");
         exchange.decide(first, "accepted");
         exchange.decide(first + 1, "waiting");
-        enter("kai", Role.TREASURY);
+        enter("kai", OperatorRole.TREASURY);
         browser.click("#to-money");
 
         browser.awaitText("#payable", "11.00 USD");
@@ -175,7 +176,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                 folder.resolve("airdrop.csv"),
                 "Währung;Account;Betrag\nUSD;1006;1,50\nUSD;7777;2\n",
                 StandardCharsets.ISO_8859_1);
-        enter("inga", Role.TREASURY);
+        enter("inga", OperatorRole.TREASURY);
         browser.click("#to-money");
         browser.click("#import-payments");
         browser.choose("#field-asset", "USD");
@@ -191,7 +192,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.choose("#field-asset", "USD");
         browser.type("#field-text", MARKUP);
         confirm("new bank", "waiting for a second person");
-        enter("jana", Role.TREASURY);
+        enter("jana", OperatorRole.TREASURY);
         approve(MARKUP);
         browser.awaitText("#result", "Customers who deposit USD see");
         browser.press(Keys.ESCAPE);
@@ -210,7 +211,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
                 03/12/2026;Bo Example;Recall %1$s;7.00;USD;T
                 """.formatted(
                         CustomerReference.of(1006), '"' + MARKUP.replace("\"", "\"\"") + '"'));
-        enter("ivy", Role.TREASURY);
+        enter("ivy", OperatorRole.TREASURY);
         browser.click("#to-money");
         browser.click("#import-payments");
         browser.choose("#field-asset", "USD");
@@ -239,7 +240,7 @@ abstract class ConsoleMoneyCases extends ConsoleCases {
         browser.awaitText("#result", "waiting for a second person");
         browser.press(Keys.ENTER);
 
-        enter("ines", Role.TREASURY);
+        enter("ines", OperatorRole.TREASURY);
         browser.click("[id^=approve-approval]");
         browser.awaitText("dialog", "Marks of a credit: k");
         assertThat(browser.text("[aria-label=Payments]")).isEqualTo(table);

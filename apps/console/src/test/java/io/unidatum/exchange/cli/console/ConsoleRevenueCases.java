@@ -4,6 +4,7 @@ import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.limitOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.sbe.common.Side;
 import java.sql.SQLException;
 import java.util.List;
@@ -62,7 +63,7 @@ abstract class ConsoleRevenueCases extends ConsoleCases {
         carryOut("waiting for a second person");
 
         tradeOneBitcoin();
-        enter("tess", Role.TREASURY);
+        enter("tess", OperatorRole.TREASURY);
         approve("monthly");
         browser.awaitText("#notices", "Moved 0.003 BTC of trading fees");
         browser.click("#to-revenue");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.Passwords;
 import io.unidatum.exchange.accounts.RequestRefusal;
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LoginServiceTest {
     private static final String PASSWORD = "four words are enough";
-    private static final Set<Role> ROLES = Set.of(Role.VIEWER, Role.MARKETS);
+    private static final Set<OperatorRole> ROLES = Set.of(OperatorRole.VIEWER, OperatorRole.MARKETS);
 
     @TempDir
     private Path folder;
@@ -120,7 +121,7 @@ class LoginServiceTest {
 
     @Test
     void shouldAskForNoPasswordInDevelopmentOnly() {
-        assertThat(logins(true).accept(invite("developer"), null, null).may(Role.MARKETS))
+        assertThat(logins(true).accept(invite("developer"), null, null).may(OperatorRole.MARKETS))
                 .isTrue();
         assertThatThrownBy(() -> logins(true).logIn("developer", "", "")).hasMessageContaining("code is wrong");
     }
@@ -130,7 +131,7 @@ class LoginServiceTest {
         final String first = new Invitation("ana", null, now.toEpochMilli()).sign(key);
         final String second = new Invitation("ben", null, now.toEpochMilli()).sign(key);
 
-        assertThat(logins(false).accept(first, PASSWORD, code(first)).roles()).containsExactly(Role.values());
+        assertThat(logins(false).accept(first, PASSWORD, code(first)).roles()).containsExactly(OperatorRole.values());
         assertThatThrownBy(() -> logins(false).accept(second, PASSWORD, code(second)))
                 .hasMessageContaining("must name the roles");
     }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.cli.operator.admin.OperatorRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,14 +39,14 @@ class PendingApprovalsTest {
     @Test
     void shouldSurviveARestartAndNeverReuseAnId() {
         final PendingApprovals requests = open();
-        final long first = requests.add("ana", Role.TREASURY, WISH, SHOWN);
-        final long second = requests.add("ana", Role.TREASURY, WISH, SHOWN);
+        final long first = requests.add("ana", OperatorRole.TREASURY, WISH, SHOWN);
+        final long second = requests.add("ana", OperatorRole.TREASURY, WISH, SHOWN);
         requests.take(second);
 
         final PendingApprovals restarted = open();
         assertThat(restarted.all()).isEqualTo(requests.all()).hasSize(1);
         assertThat(restarted.find(first).wish()).isEqualTo(WISH);
-        assertThat(restarted.add("ben", Role.OWNER, WISH, SHOWN)).isGreaterThan(second);
+        assertThat(restarted.add("ben", OperatorRole.OWNER, WISH, SHOWN)).isGreaterThan(second);
         restarted.take(first);
         assertThatThrownBy(() -> restarted.take(first)).hasMessageContaining("is no longer waiting");
     }
@@ -53,7 +54,7 @@ class PendingApprovalsTest {
     @Test
     void shouldExpireAfterADay() {
         final PendingApprovals requests = open();
-        final long id = requests.add("ana", Role.TREASURY, WISH, SHOWN);
+        final long id = requests.add("ana", OperatorRole.TREASURY, WISH, SHOWN);
         now = now.plus(Duration.ofDays(1));
         assertThat(requests.find(id)).isNotNull();
         now = now.plusMillis(1);

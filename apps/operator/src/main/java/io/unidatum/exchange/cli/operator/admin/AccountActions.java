@@ -29,6 +29,17 @@ final class AccountActions {
         private int feeTier;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.CUSTOMERS, "New account")
+                            .about("For somebody who does not sign up, such as a market maker.")
+                            .field("ACCOUNT", "Number", "The next free one. Numbers are never reused."));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             if (client.isDryRun() && state().account(account) != null) {
                 throw exists();
@@ -66,6 +77,19 @@ final class AccountActions {
         private long renamed;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.LOST,
+                    new Words(Topic.CUSTOMERS, "Create or rename a sub-account")
+                            .about("A sub-account has its own balances, orders and keys, and pays its master’s fees.")
+                            .field("ACCOUNT", "Master account", "")
+                            .field("NAME", "Name", "Up to 64 bytes of UTF-8, unique within the firm.")
+                            .field("--rename", "Sub-account to rename", "Its number. Empty: a new one."));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             if (!AccountNames.isValid(name)) {
                 throw new UserError("a sub-account's name is " + AccountNames.RULE);
@@ -86,33 +110,59 @@ final class AccountActions {
             description = "Changes an account's status, fee tier and limits. Options that you leave out keep "
                     + "their value.")
     static final class SetAccount extends AdminAction {
+        static final String STATUS = "--status";
+        static final String FEE_TIER = "--fee-tier";
+        static final String MAX_OPEN_ORDERS = "--max-open-orders";
+        static final String MAX_ORDERS_PER_SECOND = "--max-orders-per-second";
+
         @Parameters(paramLabel = "ACCOUNT", description = "Account number")
         private long account;
 
         @Option(
-                names = "--status",
+                names = STATUS,
                 paramLabel = "STATUS",
                 description = "active, which also reopens a closed account; or blocked, which does what "
                         + "'exchange admin kill-switch' does")
         private Status status;
 
-        @Option(names = "--fee-tier", paramLabel = "TIER", description = "Fee tier")
+        @Option(names = FEE_TIER, paramLabel = "TIER", description = "Fee tier")
         private Integer feeTier;
 
         @Option(
-                names = "--max-open-orders",
+                names = MAX_OPEN_ORDERS,
                 paramLabel = "NUMBER",
                 description = "Maximum open orders; 0: the exchange's limit")
         private Integer maxOpenOrders;
 
         @Option(
-                names = "--max-orders-per-second",
+                names = MAX_ORDERS_PER_SECOND,
                 paramLabel = "NUMBER",
                 description = "Maximum new and amended orders per second; 0: no limit")
         private Integer maxOrdersPerSecond;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit log")
+        @Option(
+                names = ActionForm.REASON,
+                paramLabel = "TEXT",
+                defaultValue = "",
+                description = "Reason for the audit log")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.CUSTOMERS, "Change an account’s terms")
+                            .about("State, fee tier, and how many orders it may have.")
+                            .field(
+                                    STATUS,
+                                    "State",
+                                    "A block cancels the open orders of the account and its sub-accounts. A blocked "
+                                            + "account cannot place orders or withdraw.")
+                            .field(MAX_OPEN_ORDERS, "Open orders, at most", "0: the exchange’s limit.")
+                            .field(MAX_ORDERS_PER_SECOND, "Orders per second, at most", "0: no limit."));
+        }
 
         @Override
         void run(final OperatorClient client) {

@@ -15,10 +15,14 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * Describes an {@code exchange admin} action as a form for the operators' page.
  *
  * @param name the action's name, prefixed with its group's name if it belongs to one.
+ * @param declaration null for a command that is not an {@link AdminAction}, such as a listing.
  */
-public record ActionForm(String name, List<String> description, List<Field> fields) {
+public record ActionForm(String name, List<String> description, List<Field> fields, Declaration declaration) {
     /** The option that carries the operator's reason, in actions that record one. */
     public static final String REASON = "--reason";
+
+    /** Begins the line of an effect that names a withdrawal's beneficiary, which not every operator may see. */
+    public static final String PAYEE = "Pay to: ";
 
     private static final String FLAG = "FLAG";
     private static final Set<Class<?>> INTEGER_TYPES = Set.of(int.class, long.class, Integer.class, Long.class);
@@ -26,7 +30,7 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
     /**
      * A positional parameter or an option.
      *
-     * @param name the key that {@link AdminRunner} expects, such as {@code SYMBOL} or {@code --for}.
+     * @param name the key that the page sends, such as {@code SYMBOL} or {@code --for}.
      * @param kind the value's label in the help, such as {@code ASSET} or {@code PPM}; {@code FLAG} if it takes no
      *     value, and {@code NUMBER} for a plain integer.
      * @param fallback the default value, or null.
@@ -50,13 +54,18 @@ public record ActionForm(String name, List<String> description, List<Field> fiel
         }
     }
 
+    boolean isOnPage() {
+        return declaration != null && declaration.isOnPage();
+    }
+
     static ActionForm of(final CommandSpec spec) {
         return new ActionForm(
                 spec.qualifiedName().replaceFirst("^exchange admin ", ""),
                 Stream.of(spec.usageMessage().description())
                         .map(ActionForm::plain)
                         .toList(),
-                fields(spec));
+                fields(spec),
+                spec.userObject() instanceof AdminAction action ? action.declaration() : null);
     }
 
     /** Returns the action's fields. Process settings are excluded, because users of the page must not change them. */

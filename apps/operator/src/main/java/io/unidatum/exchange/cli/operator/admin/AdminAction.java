@@ -35,6 +35,9 @@ abstract class AdminAction extends ClusterCommand {
 
     private String second;
 
+    /** Returns the action's role, approval rule and words on the operators' page, and its fate after a restore. */
+    abstract Declaration declaration();
+
     /** Executes the action, printing its result to {@link #out()}. */
     abstract void run(OperatorClient client);
 

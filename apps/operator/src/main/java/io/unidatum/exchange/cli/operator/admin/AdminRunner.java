@@ -41,16 +41,7 @@ public final class AdminRunner implements AutoCloseable {
     /** The form value that limits an action to the amount that its dry run has moved, in units of 10<sup>-8</sup>. */
     public static final String PLANNED_AMOUNT = "planned-amount";
 
-    /** Begins the line of an effect that names a withdrawal's beneficiary, which not every operator may see. */
-    public static final String PAYEE = "Pay to: ";
-
     private static final String ADMIN = "admin";
-
-    /**
-     * Actions that the page does not offer: {@code init} needs the operator's local keys and files, and the page has
-     * its own searches.
-     */
-    private static final Set<String> EXCLUDED_ACTIONS = Set.of("init", "capacity", "find", "requests", "list");
 
     private final SettingSource source;
     private final List<ActionForm> forms;
@@ -96,10 +87,8 @@ public final class AdminRunner implements AutoCloseable {
     private List<ActionForm> readForms() {
         return commandLine(new AdminCommand()).getSubcommands().get(ADMIN).getSubcommands().values().stream()
                 .flatMap(action -> Stream.concat(Stream.of(action), action.getSubcommands().values().stream()))
-                .distinct()
-                .filter(action -> action.getCommand() instanceof AdminAction
-                        && !EXCLUDED_ACTIONS.contains(action.getCommandName()))
                 .map(action -> ActionForm.of(action.getCommandSpec()))
+                .filter(ActionForm::isOnPage)
                 .toList();
     }
 

@@ -98,9 +98,15 @@ final class AdoptionRun {
             final String reason = RestoredLedger.debitReason(payment.withdrawalId(), payment.transactionId());
             final Long account = old.accountOf(payment).orElse(null);
             if (account == null) {
-                out.println("The records do not say whose " + reason
-                        + " was. Find out, and take it off: exchange admin adjust ACCOUNT DEC --reason '" + reason
-                        + "' -- -" + Decimal8.format(payment.total()));
+                out.println("The records do not say whose " + reason + " was. Find out, and take it off: "
+                        + Invocation.of(
+                                FundActions.Adjust.class,
+                                "ACCOUNT",
+                                "DEC",
+                                ActionForm.REASON,
+                                reason,
+                                Invocation.END_OF_OPTIONS,
+                                Decimal8.format(-payment.total())));
                 isDone = false;
             } else if (order.isDebited(account, reason)
                     || debit(account, order.asset(), "DEC", payment.total(), reason)) {

@@ -26,6 +26,15 @@ import picocli.CommandLine.Parameters;
             "The secret is derived from the master secret (API_MASTER_SECRET or its file) and stored nowhere."
         })
 final class ApiKeyAction extends AdminAction {
+    static final String ID = "--id";
+    static final String CREATE = "--create";
+    static final String GENERATION = "--generation";
+    static final String TRADE = "--trade";
+    static final String READ_ONLY = "--read-only";
+    static final String WITHDRAW = "--withdraw";
+    static final String NO_WITHDRAW = "--no-withdraw";
+    static final String DISABLE = "--disable";
+
     private static final String SEE_KEYS = ": see 'exchange admin show api-keys'";
 
     @Mixin
@@ -34,14 +43,14 @@ final class ApiKeyAction extends AdminAction {
     @Parameters(paramLabel = "ACCOUNT", description = "Account that the key acts for")
     private long account;
 
-    @Option(names = "--id", paramLabel = "ID", description = "The key to change; default: a new one")
+    @Option(names = ID, paramLabel = "ID", description = "The key to change; default: a new one")
     private String id;
 
-    @Option(names = "--create", description = "Create the key with this --id if it does not exist, as after a restore")
+    @Option(names = CREATE, description = "Create the key with this --id if it does not exist, as after a restore")
     private boolean mayCreate;
 
     @Option(
-            names = "--generation",
+            names = GENERATION,
             paramLabel = "NUMBER",
             description = "Raise it by one for a new secret; the old one never works again")
     private Integer generation;
@@ -55,26 +64,49 @@ final class ApiKeyAction extends AdminAction {
     @Mixin
     private SpendingOptions spending;
 
-    @Option(names = "--disable", description = "Revoke the key for good; needs --id")
+    @Option(names = DISABLE, description = "Revoke the key for good; needs --id")
     private boolean disable;
 
     static final class Trading {
-        @Option(names = "--trade", required = true, description = "The key can trade")
+        @Option(names = TRADE, required = true, description = "The key can trade")
         private boolean isAllowed;
 
         @Option(
-                names = "--read-only",
+                names = READ_ONLY,
                 required = true,
                 description = "The key cannot trade, nor withdraw unless you allow that")
         private boolean isForbidden;
     }
 
     static final class Withdrawing {
-        @Option(names = "--withdraw", required = true, description = "The key can withdraw")
+        @Option(names = WITHDRAW, required = true, description = "The key can withdraw")
         private boolean isAllowed;
 
-        @Option(names = "--no-withdraw", required = true, description = "The key cannot withdraw")
+        @Option(names = NO_WITHDRAW, required = true, description = "The key cannot withdraw")
         private boolean isForbidden;
+    }
+
+    @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.OWNER,
+                Approval.GIVES_ACCESS,
+                Fate.APPLIED_AGAIN,
+                new Words(Topic.CUSTOMERS, "Create or change an API key")
+                        .about("The secret of a new key is shown once.")
+                        .field(ID, "Key to change", "Empty: a new key.")
+                        .field(CREATE, "Create it if it does not exist", "")
+                        .field(GENERATION, "Generation of the secret")
+                        .field(TRADE, "Trading", "")
+                        .field(WITHDRAW, "Withdrawals", "")
+                        .field(DISABLE, "Revoke the key for good", "")
+                        .field(
+                                SpendingOptions.SPEND,
+                                "It may spend at most",
+                                "It can then spend no other asset. Empty: no change.")
+                        .field(SpendingOptions.SPEND_FREELY, "Lift its spending limits", "")
+                        .none(TRADE, "No change; a new key can trade")
+                        .none(WITHDRAW, "No change; a new key cannot withdraw"));
     }
 
     @Override

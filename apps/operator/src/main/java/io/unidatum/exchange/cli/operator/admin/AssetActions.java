@@ -40,6 +40,20 @@ final class AssetActions {
         private AssetOptions options;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    AssetOptions.withScales(new Words(Topic.MARKETS, "New asset")
+                                    .about("An asset cannot be removed, and its ticker cannot change.")
+                                    .first("NAME")
+                                    .field("ID", "Number", "The next free one.")
+                                    .field("NAME", "Ticker", "Up to 8 letters and digits, such as SOL.", "TICKER"))
+                            .none(AssetOptions.SCALE, "1 coin"));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             if (assetId < 1 || assetId > CreateAssetEncoder.assetIdMaxValue()) {
                 throw new UserError("an asset's number is from 1 to " + CreateAssetEncoder.assetIdMaxValue());
@@ -95,8 +109,18 @@ final class AssetActions {
         @Mixin
         private AssetOptions options;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    AssetOptions.withScales(new Words(Topic.MARKETS, "Change an asset")
+                            .about("Its name, its decimals, and the size of a listed unit.")));
+        }
 
         @Override
         void run(final OperatorClient client) {

@@ -12,24 +12,28 @@ import picocli.CommandLine.Option;
 
 /** The options that describe an asset. */
 final class AssetOptions {
+    static final String DISPLAY_NAME = "--display-name";
+    static final String DECIMALS = "--decimals";
+    static final String SCALE = "--scale";
+
     private static final String DECOIN = "DEC";
     private static final Map<String, Long> SCALES =
             Map.of("1", 1L, "1000", 1_000L, "1,000", 1_000L, "1000000", 1_000_000L, "1,000,000", 1_000_000L);
 
     @Option(
-            names = "--display-name",
+            names = DISPLAY_NAME,
             paramLabel = "TEXT",
             description = "The name that people know, such as Litecoin. The asset's own name removes it")
     private String displayName;
 
     @Option(
-            names = "--decimals",
+            names = DECIMALS,
             paramLabel = "NUMBER",
             description = "Decimals of deposits and withdrawals, 0 to 8; a new asset has 8")
     private Integer decimals;
 
     @Option(
-            names = "--scale",
+            names = SCALE,
             paramLabel = "COINS",
             completionCandidates = Scales.class,
             description = "Coins in one listed unit: 1, or 1000 or 1000000 for a cheap coin. It can change only while "
@@ -75,6 +79,11 @@ final class AssetOptions {
             throw new UserError(DECOIN + " cannot have a scale: settlement moves one coin for each " + DECOIN);
         }
         return coins;
+    }
+
+    /** Adds the names of the scales to an action's words. */
+    static Words withScales(final Words words) {
+        return words.choice("1", "1 coin").choice("1000", "1,000 coins").choice("1000000", "1,000,000 coins");
     }
 
     static final class Scales implements Iterable<String> {

@@ -18,6 +18,15 @@ final class CancelOrderAction extends AdminAction {
     private long orderId;
 
     @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.SUPPORT,
+                Approval.FOR_FUNDS,
+                Fate.LOST,
+                new Words(Topic.CUSTOMERS, "Cancel an order").stops().field("ORDER", "Order", ""));
+    }
+
+    @Override
     void run(final OperatorClient client) {
         final ExchangeView view =
                 state().read(StateQuery.of(Scope.OWNER_OF_ORDER, orderId)).view();

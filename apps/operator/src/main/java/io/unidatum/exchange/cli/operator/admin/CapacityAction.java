@@ -29,7 +29,7 @@ final class CapacityAction extends AdminAction implements UsesRunningSettings {
     @Mixin
     private CapacityOptions limits;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason, for the journal")
+    @Option(names = ActionForm.REASON, paramLabel = "TEXT", description = "Reason, for the journal")
     private String reason = "";
 
     @Option(names = "--dry-run", description = "Show the heaps that the new limits need, and change nothing")
@@ -49,6 +49,11 @@ final class CapacityAction extends AdminAction implements UsesRunningSettings {
 
     @Mixin
     private InstanceCountSettings instances;
+
+    @Override
+    Declaration declaration() {
+        return Declaration.commandLineOnly(Fate.REPORTED);
+    }
 
     @Override
     boolean sendsCommands() {

@@ -40,7 +40,11 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
     @ArgGroup
     private Verdict verdict;
 
-    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason shown to the customer")
+    @Option(
+            names = ActionForm.REASON,
+            paramLabel = "TEXT",
+            defaultValue = "",
+            description = "Reason shown to the customer")
     private String reason;
 
     static final class Verdict {
@@ -55,6 +59,16 @@ final class ChecksAction extends AdminAction implements UsesRunningSettings {
                 required = true,
                 description = "Refuse it; a refused withdrawal's money is available again")
         private boolean refuse;
+    }
+
+    @Override
+    Declaration declaration() {
+        final Words words = new Words(Topic.NONE, "Decide on a check")
+                .about("")
+                .field("WHAT", "Check of")
+                .field("WHICH", "Which");
+        return new Declaration(OperatorRole.TREASURY, Approval.FOR_FUNDS, Fate.APPLIED_AGAIN, words)
+                .withReasonForCustomer();
     }
 
     @Override

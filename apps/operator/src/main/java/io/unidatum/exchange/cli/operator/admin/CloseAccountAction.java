@@ -27,8 +27,21 @@ final class CloseAccountAction extends PeopleActions.PeopleAction implements Use
     @Mixin
     private DustOption dust;
 
-    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit log")
+    @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit log")
     private String reason;
+
+    @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.SUPPORT,
+                Approval.always("it closes an account, and may move its dust"),
+                Fate.APPLIED_AGAIN,
+                new Words(Topic.CUSTOMERS, "Close an account without a log-in")
+                        .stops()
+                        .about("For an empty account whose owner has not signed up, or has been erased. It can be "
+                                + "reopened.")
+                        .field("--give-up-dust", "The customer gives up the dust"));
+    }
 
     @Override
     void run(final OperatorClient client, final SupportRequests requests) throws SQLException {

@@ -30,14 +30,28 @@ final class ClusterActions {
 
     @Command(name = "principal", description = "Gives a public key a role, or takes it away.")
     static final class Principal extends AdminAction {
+        static final String DISABLE = "--disable";
+
         @Parameters(index = "0", paramLabel = "ROLE", description = "gateway, adapter, operator, node or accounts")
         private Role role;
 
         @Parameters(index = "1", paramLabel = "PUBLIC_KEY", description = "64 hex digits, as 'exchange keygen' prints")
         private String publicKey;
 
-        @Option(names = "--disable", description = "Take the role away")
+        @Option(names = DISABLE, description = "Take the role away")
         private boolean disable;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.GIVES_ACCESS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.ACCESS, "Give a key a role")
+                            .field("ROLE", "Role", "")
+                            .field("PUBLIC_KEY", "Public key", "64 hex digits.")
+                            .field(DISABLE, "Take the role away", ""));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -76,6 +90,16 @@ final class ClusterActions {
             name = "snapshot",
             description = "Takes a snapshot on all nodes, so that they restart quickly. Trading goes on meanwhile.")
     static final class Snapshot extends AdminAction {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.UNAFFECTED,
+                    new Words(Topic.CLUSTER, "Take a snapshot"));
+        }
+
         @Override
         void run(final OperatorClient client) {
             final SnapshotPauses pauses = SnapshotPauses.request(client, cluster.members());
@@ -92,6 +116,16 @@ final class ClusterActions {
                 "For a large state, it takes a snapshot and prints the hash of that."
             })
     static final class StateHash extends AdminAction {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.UNAFFECTED,
+                    new Words(Topic.CLUSTER, "Record a hash of the state"));
+        }
+
         @Override
         void run(final OperatorClient client) {
             propose(client, "Record a hash of the state, and compare it on all nodes");
@@ -150,6 +184,20 @@ final class ClusterActions {
 
         @Mixin
         private GatewayStatusSettings gatewayStatus;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.CLUSTER, "Switch on a new version’s features")
+                            .field("VERSION", "Encoding version", "")
+                            .field(
+                                    "--force",
+                                    "Go ahead despite warnings",
+                                    "If a process cannot be checked, or the ledger cannot switch its layout yet."));
+        }
 
         @Override
         void run(final OperatorClient client) {

@@ -30,6 +30,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Example: exchange admin collect-fees trading USD all 1200 --id 2026-12"})
 final class CollectFeesAction extends AdminAction implements UsesRunningSettings {
+    static final String ID = "--id";
+
     @Mixin
     private PostgresSettings postgres;
 
@@ -46,7 +48,7 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
     private long account;
 
     @Option(
-            names = "--id",
+            names = ID,
             paramLabel = "TEXT",
             required = true,
             description = "Name of this collection, such as its month. The account's statement shows it")
@@ -55,8 +57,26 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
     @Option(names = "--new-account", description = "Confirm that an account which has never received fees is your own")
     private boolean isNewAccount;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the audit log")
+    @Option(names = ActionForm.REASON, paramLabel = "TEXT", description = "Reason for the audit log")
     private String reason = "";
+
+    @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.TREASURY,
+                Approval.FOR_FUNDS,
+                Fate.REPORTED,
+                new Words(Topic.MONEY, "Collect fees")
+                        .about("Moves fees to an account of your own, from which you trade or withdraw as usual. "
+                                + "The view Revenue shows how much there is.")
+                        .field("FEES", "Kind", "")
+                        .field("AMOUNT", "Amount", "")
+                        .field("ACCOUNT", "Your account", "")
+                        .field("--new-account", "This account is ours, and receives fees for the first time", "")
+                        .field(ID, "Reference", "Such as the month. Each moves an asset’s fees only once.")
+                        .choice("trading", "Trading fees")
+                        .choice("withdrawal", "Withdrawal fees"));
+    }
 
     @Override
     void run(final OperatorClient client) {
@@ -74,7 +94,7 @@ final class CollectFeesAction extends AdminAction implements UsesRunningSettings
 
         final String what = Echo.amount(units, target) + " of " + source + " fees";
         final String where = " to account " + account + ", with the id " + reference;
-        propose(client, "Move " + what + where + "\n" + AdminRunner.PAYEE + owner);
+        propose(client, "Move " + what + where + "\n" + ActionForm.PAYEE + owner);
         try {
             new OneTimeCommand(postgres, data).apply(moveId, checkedSequence -> {
                 final AdminRequest request = commands -> {

@@ -25,6 +25,9 @@ import picocli.CommandLine.Parameters;
             "Tick times lot must be a whole number of the quote's smallest units (0.00000001)."
         })
 final class CreateInstrumentAction extends AdminAction {
+    static final String MAX_QUANTITY = "--max-quantity";
+    static final String PROTECTION_BAND = "--protection-band";
+
     private static final int BAND = 100_000;
 
     @Parameters(index = "0", paramLabel = "ID", description = "Instrument number")
@@ -42,11 +45,11 @@ final class CreateInstrumentAction extends AdminAction {
     @Mixin
     private TermsOptions termsOptions;
 
-    @Option(names = "--max-quantity", paramLabel = "QUANTITY", description = "Largest quantity of one order")
+    @Option(names = MAX_QUANTITY, paramLabel = "QUANTITY", description = "Largest quantity of one order")
     private String maxQuantity;
 
     @Option(
-            names = "--protection-band",
+            names = PROTECTION_BAND,
             paramLabel = "PPM",
             converter = RateConverter.class,
             description = "How far market orders may trade beyond the best or reference price, in parts per "
@@ -55,6 +58,22 @@ final class CreateInstrumentAction extends AdminAction {
 
     @Mixin
     private OpeningOptions openingOptions;
+
+    @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.MARKETS,
+                Approval.FOR_FUNDS,
+                Fate.REPORTED,
+                new Words(Topic.MARKETS, "New market")
+                        .about("It opens at once, unless you announce it. It gets the collar and the halt times of "
+                                + "the market that it copies.")
+                        .first("--like")
+                        .field("--like", "Copy from", "")
+                        .field("ID", "Number", "The next free one. Programs on the binary port use it.")
+                        .field("SYMBOL", "Trades", "Both assets must exist.", "PAIR")
+                        .none("--like", "Nothing"));
+    }
 
     @Override
     void run(final OperatorClient client) {

@@ -29,6 +29,9 @@ import picocli.CommandLine.Parameters;
             "Example: exchange admin deposit-instructions EUR --text \"Example Ltd, IBAN DE89 3704 0044 0532 0130 00\""
         })
 final class DepositInstructionsAction extends AdminAction implements UsesRunningSettings {
+    static final String TEXT = "--text";
+    static final String REMOVE = "--remove";
+
     private static final int MAX_TEXT_LENGTH = 1_000;
 
     private static final String CURRENT = "SELECT text FROM deposit_instructions WHERE asset_id = ?";
@@ -47,15 +50,28 @@ final class DepositInstructionsAction extends AdminAction implements UsesRunning
 
     static final class Change {
         @Option(
-                names = "--text",
+                names = TEXT,
                 paramLabel = "MESSAGE",
                 required = true,
                 description =
                         "The account's holder, number and bank; up to 1000 characters, in several lines if you wish")
         private String text;
 
-        @Option(names = "--remove", required = true, description = "Remove the instructions")
+        @Option(names = REMOVE, required = true, description = "Remove the instructions")
         private boolean remove;
+    }
+
+    @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.TREASURY,
+                Approval.always("it tells customers where to send money"),
+                Fate.APPLIED_AGAIN,
+                new Words(Topic.MONEY, "Set deposit instructions")
+                        .about("Tells customers where to send an asset that has no network. Each also sees a "
+                                + "reference of their own.")
+                        .field(TEXT, "Instructions", "The account’s holder, number and bank.")
+                        .field(REMOVE, "Remove the instructions", ""));
     }
 
     @Override

@@ -40,6 +40,11 @@ import picocli.CommandLine.Parameters;
             "Example: exchange admin end-withdrawal 18 --failed --unpaid --reason \"account closed\""
         })
 final class EndWithdrawalAction extends AdminAction implements UsesRunningSettings {
+    static final String COMPLETED = "--completed";
+    static final String FAILED = "--failed";
+    static final String UNPAID = "--unpaid";
+    static final String NETWORK_FEE = "--network-fee";
+
     private static final long REFUND_WAIT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -53,12 +58,12 @@ final class EndWithdrawalAction extends AdminAction implements UsesRunningSettin
     private End end;
 
     @Option(
-            names = "--unpaid",
+            names = UNPAID,
             description = "With --failed: you have made sure that it was not paid, and that no payment is under way")
     private boolean isUnpaid;
 
     @Option(
-            names = "--network-fee",
+            names = NETWORK_FEE,
             paramLabel = "AMOUNT",
             description = "With --completed: what the payment cost; the rest of the fee goes to the house. Default: 0")
     private String networkFee;
@@ -69,7 +74,7 @@ final class EndWithdrawalAction extends AdminAction implements UsesRunningSettin
     private boolean isShared;
 
     @Option(
-            names = "--reason",
+            names = ActionForm.REASON,
             paramLabel = "TEXT",
             defaultValue = "",
             description = "With --failed: the reason, which the customer sees")
@@ -77,15 +82,30 @@ final class EndWithdrawalAction extends AdminAction implements UsesRunningSettin
 
     static final class End {
         @Option(
-                names = "--completed",
+                names = COMPLETED,
                 paramLabel = "TRANSACTION",
                 required = true,
                 description = "It was paid by this transaction (64 hex digits, with or without 0x), or under this "
                         + "reference of the bank. The customer sees it")
         private String transaction;
 
-        @Option(names = "--failed", required = true, description = "It must not be paid; releases amount and fee")
+        @Option(names = FAILED, required = true, description = "It must not be paid; releases amount and fee")
         private boolean failed;
+    }
+
+    @Override
+    Declaration declaration() {
+        final Words words = new Words(Topic.NONE, "End a withdrawal")
+                .about("A stopped withdrawal is never paid, and is refunded once it is known to be unpaid. "
+                        + "The customer then sees your reason.")
+                .field("ID", "Withdrawal")
+                .field(COMPLETED, "Paid by", "The bank’s reference or the transaction.")
+                .field(FAILED, "Stop it for good")
+                .field(UNPAID, "I have made sure that it was not paid")
+                .field("--shared-reference", "The same payment has paid other withdrawals too", "")
+                .field(NETWORK_FEE, "Cost of the payment", "The rest of the fee goes to the exchange. Empty: nothing.");
+        return new Declaration(OperatorRole.TREASURY, Approval.FOR_FUNDS, Fate.APPLIED_AGAIN, words)
+                .withReasonForCustomer();
     }
 
     @Override

@@ -44,6 +44,15 @@ final class FeeActions {
         private int takerRate;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.MARKETS, "Set a fee tier").field("TIER", "Tier", "0 to 254.", "NUMBER"));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             final short number = tier(tier);
             checkRates(makerRate, takerRate);
@@ -73,6 +82,22 @@ final class FeeActions {
 
         @Parameters(index = "2", paramLabel = "AMOUNT", description = "Smallest volume; 0: the tier is not earned")
         private String amount;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.MARKETS, "Set the volume of a fee tier")
+                            .about("Firms earn the tier by their volume of 30 days, from the next UTC day on.")
+                            .field("TIER", "Tier", "")
+                            .field(
+                                    "ASSET",
+                                    "Counted in",
+                                    "The same for all tiers. Counting begins when the first tier gets a volume.")
+                            .field("AMOUNT", "Smallest volume", "0: volume does not earn this tier."));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -115,6 +140,8 @@ final class FeeActions {
             footer = {"", "Example: exchange admin market-fees BTC/USD 0 0 0.05%%"},
             preprocessor = NegativeRates.class)
     static final class MarketFees extends AdminAction {
+        static final String REMOVE = "--remove";
+
         @Parameters(index = "0", paramLabel = "SYMBOL", description = "Instrument")
         private String symbol;
 
@@ -137,8 +164,21 @@ final class FeeActions {
                 description = TAKER)
         private Integer takerRate;
 
-        @Option(names = "--remove", description = "Remove the instrument's own rates for this tier")
+        @Option(names = REMOVE, description = "Remove the instrument's own rates for this tier")
         private boolean remove;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.MARKETS, "Set a market’s own fees")
+                            .about("They also apply to higher tiers without fees of their own in this market. Open "
+                                    + "orders keep their fees.")
+                            .field("TIER", "Tier", "")
+                            .field(REMOVE, "Remove this tier’s own fees in the market", ""));
+        }
 
         @Override
         void run(final OperatorClient client) {

@@ -30,6 +30,8 @@ final class FundActions {
             name = "deposit",
             description = "Credits an account. Each deposit id is credited only once: repeating it has no effect.")
     static final class Deposit extends AdminAction implements UsesRunningSettings {
+        static final String ID = "--id";
+
         @Mixin
         private PostgresSettings postgres;
 
@@ -43,12 +45,28 @@ final class FundActions {
         private String amount;
 
         @Option(
-                names = "--id",
+                names = ID,
                 paramLabel = "TEXT",
                 required = true,
                 description = "Unique id of the deposit: a chain transaction (64 hex digits, with or without 0x), or "
                         + "any text, such as the bank's reference. The customer sees it")
         private String id;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.TREASURY,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.MONEY, "Book a deposit")
+                            .about("Credits money that has arrived outside the networks, such as at a bank.")
+                            .field("AMOUNT", "Amount", "")
+                            .field(
+                                    ID,
+                                    "Reference",
+                                    "The bank’s reference or the transaction. Each is credited only once, and the "
+                                            + "customer sees it."));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -126,6 +144,8 @@ final class FundActions {
 
     @Command(name = "adjust", description = "Corrects a balance, up or down. Repeating it has no effect.")
     static final class Adjust extends AdminAction implements UsesRunningSettings {
+        static final String ID = "--id";
+
         @Mixin
         private PostgresSettings postgres;
 
@@ -141,15 +161,34 @@ final class FundActions {
                 description = "Signed, at most 8 decimals; write -- before a negative amount")
         private String amount;
 
-        @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Reason for the audit log")
+        @Option(
+                names = ActionForm.REASON,
+                paramLabel = "TEXT",
+                required = true,
+                description = "Reason for the audit log")
         private String reason;
 
         @Option(
-                names = "--id",
+                names = ID,
                 paramLabel = "TEXT",
                 description = "Unique id of the correction, which the customer sees. Without it, the account, the "
                         + "amount and the reason identify the correction")
         private String id;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.TREASURY,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.MONEY, "Correct a balance")
+                            .field("AMOUNT", "Correction", "", "SIGNED")
+                            .field(
+                                    ID,
+                                    "Reference",
+                                    "Each is used only once, so that repeating the correction does no harm. The "
+                                            + "customer sees it."));
+        }
 
         @Override
         void run(final OperatorClient client) {

@@ -59,6 +59,12 @@ final class HeldActions implements Runnable, UsesRunningSettings {
 
     @Command(name = "list", description = "Lists what is held, and why.")
     static final class Listing extends HeldAction {
+
+        @Override
+        Declaration declaration() {
+            return Declaration.commandLineOnly(Fate.UNAFFECTED);
+        }
+
         @Override
         void run(final OperatorClient client, final Connection connection) throws SQLException {
             final List<HeldDecisions.Entry> entries = HeldDecisions.list(connection);
@@ -78,13 +84,19 @@ final class HeldActions implements Runnable, UsesRunningSettings {
     }
 
     abstract static class Decision extends HeldAction {
+        static final Approval APPROVAL = Approval.always("it decides on a held item");
+
         @Spec
         private CommandSpec action;
 
         @Parameters(paramLabel = "ITEM", description = "Number of the item: see 'held list'")
         private long number;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Kept with the decision")
+        @Option(
+                names = ActionForm.REASON,
+                paramLabel = "TEXT",
+                defaultValue = "",
+                description = "Kept with the decision")
         private String reason;
 
         abstract State decision();
@@ -124,6 +136,16 @@ final class HeldActions implements Runnable, UsesRunningSettings {
             name = "release",
             description = "Credits what the chain backs of a deposit, pays a withdrawal, or ends a pause.")
     static final class Release extends Decision {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.TREASURY,
+                    APPROVAL,
+                    Fate.LOST,
+                    new Words(Topic.NONE, "Release a held item").field("ITEM", "Item"));
+        }
+
         @Override
         State decision() {
             return State.RELEASED;
@@ -142,6 +164,16 @@ final class HeldActions implements Runnable, UsesRunningSettings {
 
     @Command(name = "reject", description = "Gives up a held deposit or block, or refunds a held withdrawal.")
     static final class Reject extends Decision {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.TREASURY,
+                    APPROVAL,
+                    Fate.LOST,
+                    new Words(Topic.NONE, "Reject a held item").field("ITEM", "Item"));
+        }
+
         @Override
         State decision() {
             return State.REJECTED;

@@ -90,6 +90,28 @@ final class ImportAction extends AdminAction implements UsesRunningSettings {
     }
 
     @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.TREASURY,
+                Approval.FOR_FUNDS,
+                Fate.REPORTED,
+                new Words(Topic.MONEY, "Import payments")
+                        .about("Credits a bank’s statement or an airdrop. You see every row first, and none is "
+                                + "credited twice.")
+                        .field(
+                                "FILE",
+                                "File",
+                                "camt.053 or CSV, with at most 10,000 rows. Rows are matched by the customer’s "
+                                        + "reference, or by a column named “account”.")
+                        .field(
+                                "--label",
+                                "Label",
+                                "Customers see it. Empty: “Bank transfer”. A file without dates or references "
+                                        + "needs one, and is credited once per label.")
+                        .hide("--decimal-mark", "--date-order", "--balances", "--column", "--confirm", "--credit"));
+    }
+
+    @Override
     boolean sendsCommands() {
         return credit;
     }

@@ -30,8 +30,20 @@ final class InstrumentTermsAction extends AdminAction {
     @Option(names = "--preview", description = "Count the orders that would be cancelled, and change nothing")
     private boolean isPreview;
 
-    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+    @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
     private String reason;
+
+    @Override
+    Declaration declaration() {
+        return new Declaration(
+                OperatorRole.MARKETS,
+                Approval.FOR_FUNDS,
+                Fate.APPLIED_AGAIN,
+                new Words(Topic.MARKETS, "Change a market’s steps")
+                        .about("Open orders that do not fit the new steps are cancelled. You see their number "
+                                + "before you confirm.")
+                        .field("--preview", "Preview", "", "HIDDEN"));
+    }
 
     @Override
     void run(final OperatorClient client) {

@@ -20,7 +20,7 @@ final class ListingActions {
         @Parameters(paramLabel = "SYMBOL", description = "An instrument")
         private String symbol;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
 
         abstract void run(OperatorClient client, ExchangeView view, InstrumentView market, String checkedReason);
@@ -38,11 +38,26 @@ final class ListingActions {
                     + "their value.",
             footer = {"", "Example: exchange admin reschedule LTC/USD --opens '2027-03-02 14:00 UTC'"})
     static final class Reschedule extends ListingAction {
+        static final String NOW = "--now";
+
         @Mixin
         private OpeningOptions options;
 
-        @Option(names = "--now", description = "Open it at once")
+        @Option(names = NOW, description = "Open it at once")
         private boolean opensNow;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "Change a market’s opening")
+                            .about("For a market that is announced.")
+                            .field(OpeningOptions.OPENS, "Opens at", "")
+                            .field(OpeningOptions.ANNOUNCED, "Remove the opening time", "")
+                            .field(NOW, "Open it at once", ""));
+        }
 
         @Override
         void run(
@@ -86,6 +101,15 @@ final class ListingActions {
         private OpeningOptions options;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "List a market again").about("It opens at once, unless you announce it."));
+        }
+
+        @Override
         void run(
                 final OperatorClient client,
                 final ExchangeView view,
@@ -113,6 +137,16 @@ final class ListingActions {
             name = "delist",
             description = "Cancels all orders of an instrument and hides it. Balances, history and withdrawals remain.")
     static final class Delist extends ListingAction {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "Delist a market").stops());
+        }
+
         @Override
         void run(
                 final OperatorClient client,

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
-import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
 import java.sql.SQLException;
@@ -23,7 +22,7 @@ record LostCancels(RestoredLedger ledger, RepairSender sender) {
             if (change.is(RecordedChange.CANCEL) && !ended.contains(id) && ledger.lacksCancel(change)) {
                 sender.send(
                         "The cancel of withdrawal " + id + " of account " + change.account() + " is requested again",
-                        Repair.admin("end-withdrawal", id, "--failed"),
+                        Invocation.of(EndWithdrawalAction.class, id, EndWithdrawalAction.FAILED),
                         commands -> commands.account(change.account())
                                 .cancelWithdrawal()
                                 .withdrawalId(id));

@@ -35,7 +35,7 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
             if (needsAccount(change) && !ledger.hasAccount(change.account()) && created.add(change.account())) {
                 repairs.add(new Repair(
                         "Account " + change.account() + " was created after the backup",
-                        Repair.admin("create-account", change.account())));
+                        Invocation.of(AccountActions.CreateAccount.class, change.account())));
             }
         }
         for (final RecordedChange change : changes) {
@@ -71,7 +71,7 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
                     .isPresent();
             return Optional.of(RepairCommands.listing(change, isDelisted));
         }
-        return Optional.of(RepairCommands.of(change) + (startsUnlisted(change) ? " --announced" : ""));
+        return Optional.of(RepairCommands.of(change) + (startsUnlisted(change) ? " " + OpeningOptions.ANNOUNCED : ""));
     }
 
     /** A revocation is final, so no command could repeat such a change. */

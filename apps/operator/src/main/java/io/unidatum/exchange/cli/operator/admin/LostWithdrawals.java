@@ -1,5 +1,8 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import static io.unidatum.exchange.cli.operator.admin.Invocation.END_OF_OPTIONS;
+import static io.unidatum.exchange.cli.operator.admin.Invocation.option;
+
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
@@ -106,7 +109,8 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
             if (isOpen(withdrawal)) {
                 sender.send(
                         describe(withdrawal) + " has failed again",
-                        Repair.admin("end-withdrawal", id, "--failed", "--unpaid"),
+                        Invocation.of(
+                                EndWithdrawalAction.class, id, EndWithdrawalAction.FAILED, EndWithdrawalAction.UNPAID),
                         AdapterCommands.failWithdrawal(withdrawal.account(), id, withdrawal.text("reason"))::encode);
             }
         } else if (!withdrawal.flag("onChain") && ledger.stateOf(withdrawal).isEmpty() && !isBooked(withdrawal)) {
@@ -146,18 +150,18 @@ record LostWithdrawals(RestoredLedger ledger, RepairSender sender, Revocations r
     }
 
     private static String completion(final RecordedChange withdrawal) {
-        return Repair.admin(
-                "end-withdrawal",
+        return Invocation.of(
+                EndWithdrawalAction.class,
                 withdrawal.text("id"),
-                "--completed=" + withdrawal.text("transaction"),
-                "--network-fee=" + withdrawal.decimal("networkFee"));
+                option(EndWithdrawalAction.COMPLETED, withdrawal.text("transaction")),
+                option(EndWithdrawalAction.NETWORK_FEE, withdrawal.decimal("networkFee")));
     }
 
     private static String debit(final RecordedChange withdrawal, final String reason) {
-        return Repair.admin(
-                "adjust",
-                "--reason=" + reason,
-                "--",
+        return Invocation.of(
+                FundActions.Adjust.class,
+                option(ActionForm.REASON, reason),
+                END_OF_OPTIONS,
                 withdrawal.account(),
                 withdrawal.text("asset"),
                 Decimal8.format(-cost(withdrawal)));

@@ -10,18 +10,22 @@ import picocli.CommandLine.Option;
 
 /** The options that set an instrument's opening. */
 final class OpeningOptions {
+    static final String OPENS = "--opens";
+    static final String ANNOUNCED = "--announced";
+    static final String OPENING_AUCTION = "--opening-auction";
+
     @Option(
-            names = "--opens",
+            names = OPENS,
             paramLabel = Dates.TIME_LABEL,
             converter = Dates.Time.class,
             description = "Announce it, and open it at " + Dates.TIME_FORM)
     private Instant time;
 
-    @Option(names = "--announced", description = "Announce it without an opening time")
+    @Option(names = ANNOUNCED, description = "Announce it without an opening time")
     private boolean isUnscheduled;
 
     @Option(
-            names = "--opening-auction",
+            names = OPENING_AUCTION,
             paramLabel = "TIME",
             description = "Open it with an auction of this length, such as 5m; up to 1d; 0: without one")
     private String auction;

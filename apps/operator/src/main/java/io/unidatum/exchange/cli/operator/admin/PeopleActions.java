@@ -118,6 +118,11 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
         private String who;
 
         @Override
+        Declaration declaration() {
+            return Declaration.commandLineOnly(Fate.UNAFFECTED);
+        }
+
+        @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final List<Customer> customers = requests.find(who);
             if (customers.isEmpty()) {
@@ -146,6 +151,12 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
 
     @Command(name = "requests", description = "Lists the open requests of support and customers.")
     static final class Listing extends PeopleAction {
+
+        @Override
+        Declaration declaration() {
+            return Declaration.commandLineOnly(Fate.UNAFFECTED);
+        }
+
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final List<SupportRequests.Request> open = requests.list("");
@@ -162,7 +173,7 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
         long account;
 
         @Option(
-                names = "--reason",
+                names = ActionForm.REASON,
                 paramLabel = "TEXT",
                 defaultValue = "",
                 description = "How you verified the owner's identity; it is kept, so include no names")
@@ -198,6 +209,16 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
                     "Removes a customer's passkeys, authenticator app and recovery codes, and ends all sessions and"
                             + " API keys.")
     static final class ResetSecondFactor extends SubmitAction {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.GIVES_ACCESS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.CUSTOMERS, "Reset a second factor"));
+        }
+
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             submit(client, requests, Kind.SECOND_FACTOR, null, FundAmounts.NONE, "Removes the second factors of");
@@ -211,6 +232,15 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
     static final class ChangeEmail extends SubmitAction {
         @Parameters(index = "1", paramLabel = "EMAIL", description = "New e-mail address")
         private String email;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.GIVES_ACCESS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.CUSTOMERS, "Change an e-mail address").field("EMAIL", "New e-mail address", ""));
+        }
 
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
@@ -232,6 +262,17 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
     static final class Close extends SubmitAction {
         @Mixin
         private DustOption dust;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.always("it cannot be undone"),
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.CUSTOMERS, "Close an account")
+                            .stops()
+                            .field("--give-up-dust", "The customer gives up the dust"));
+        }
 
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
@@ -257,6 +298,16 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
             name = "approve",
             description = "Approves a request that another operator made with 'exchange admin people'.")
     static final class Approve extends Decision {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.NONE, "Approve a request").about("Approves what somebody else has asked for."));
+        }
+
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             final SupportRequests.Request approved = requests.list("").stream()
@@ -277,6 +328,13 @@ final class PeopleActions implements Runnable, UsesRunningSettings {
 
     @Command(name = "reject", description = "Ends a request that has not taken effect.")
     static final class Reject extends Decision {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT, Approval.FOR_FUNDS, Fate.LOST, new Words(Topic.NONE, "Reject a request"));
+        }
+
         @Override
         void run(final OperatorClient client, final SupportRequests requests) throws SQLException {
             beforeChange(client, "Ends request " + request);

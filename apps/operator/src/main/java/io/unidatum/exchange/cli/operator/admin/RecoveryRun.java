@@ -151,7 +151,8 @@ final class RecoveryRun {
                 recordReport(ledger, replaced, isRepaired);
             }
             if (RecoveryPause.isInForce(connection)) {
-                out.println("Nothing is paid until two operators release the pause: see 'exchange admin held list'.");
+                out.println("Nothing is paid until two operators release the pause: see '"
+                        + Invocation.of(HeldActions.Listing.class) + "'.");
             }
             print(left);
             return dryRun || isRepaired;

@@ -1,17 +1,21 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import static io.unidatum.exchange.cli.operator.admin.Invocation.END_OF_OPTIONS;
+import static io.unidatum.exchange.cli.operator.admin.Invocation.option;
+import static io.unidatum.exchange.cli.operator.admin.Invocation.optional;
+
 import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
-import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.ListingState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Writes the operator's command that repeats a lost change. Stateless. */
-final class RepairCommands {
+/** Writes the operator's commands that repair lost changes. Stateless. */
+public final class RepairCommands {
     private RepairCommands() {}
 
     /** Returns the command for a change, or a hint if this build has none. */
@@ -21,49 +25,66 @@ final class RepairCommands {
             case RecordedChange.BALANCE -> balance(change);
             case RecordedChange.ACCOUNT -> account(change);
             case RecordedChange.API_KEY -> apiKey(change, "");
-            case RecordedChange.PRINCIPAL -> admin("principal", word(change, "role"), change.text("publicKey"));
+            case RecordedChange.PRINCIPAL ->
+                Invocation.of(ClusterActions.Principal.class, word(change, "role"), change.text("publicKey"));
             case RecordedChange.INSTRUCTIONS ->
-                admin(
-                        "deposit-instructions",
+                Invocation.of(
+                        DepositInstructionsAction.class,
                         change.text("asset"),
-                        change.text("text").isEmpty() ? "--remove" : "--text=" + change.text("text"));
+                        change.text("text").isEmpty()
+                                ? DepositInstructionsAction.REMOVE
+                                : option(DepositInstructionsAction.TEXT, change.text("text")));
             case RecordedChange.ACCOUNT_LIMITS ->
-                admin(
-                        "account-limits",
+                Invocation.of(
+                        RiskActions.AccountLimits.class,
                         change.account(),
-                        option("--instrument=", change.text("market")),
-                        "--max-order-quantity=" + change.decimal("maxOrderQuantity"),
-                        "--max-order-notional=" + change.decimal("maxOrderNotional"),
-                        "--max-position=" + change.decimal("maxPosition"));
+                        optional(RiskActions.AccountLimits.INSTRUMENT, change.text("market")),
+                        option(RiskActions.AccountLimits.MAX_ORDER_QUANTITY, change.decimal("maxOrderQuantity")),
+                        option(RiskActions.AccountLimits.MAX_ORDER_NOTIONAL, change.decimal("maxOrderNotional")),
+                        option(RiskActions.AccountLimits.MAX_POSITION, change.decimal("maxPosition")));
             case RecordedChange.WITHDRAWAL_RULES ->
-                admin(
-                        "withdrawal-rules",
+                Invocation.of(
+                        WithdrawalActions.Rules.class,
                         change.text("asset"),
-                        "--fee=" + change.decimal("fee"),
-                        "--minimum=" + change.decimal("minimum"),
-                        "--daily-limit=" + change.decimal("dailyLimit"),
-                        change.flag("enabled") ? "--enable" : "--disable");
-            case "AssetCreated" -> admin("create-asset", change.text("assetId"), change.text("name"));
+                        option(WithdrawalActions.Rules.FEE, change.decimal("fee")),
+                        option(WithdrawalActions.Rules.MINIMUM, change.decimal("minimum")),
+                        option(WithdrawalActions.Rules.DAILY_LIMIT, change.decimal("dailyLimit")),
+                        change.flag("enabled") ? WithdrawalActions.Switch.ENABLE : WithdrawalActions.Switch.DISABLE);
+            case "AssetCreated" ->
+                Invocation.of(AssetActions.CreateAsset.class, change.text("assetId"), change.text("name"));
             case "AssetChanged" ->
-                admin(
-                        "set-asset",
+                Invocation.of(
+                        AssetActions.SetAsset.class,
                         change.text("asset"),
-                        "--display-name=" + change.text("displayName"),
-                        "--decimals=" + change.text("decimals"),
-                        "--scale=" + change.text("scale"));
+                        option(AssetOptions.DISPLAY_NAME, change.text("displayName")),
+                        option(AssetOptions.DECIMALS, change.text("decimals")),
+                        option(AssetOptions.SCALE, change.text("scale")));
             case "FeeTierChanged" ->
-                admin("fee-tier", "--", change.text("feeTier"), change.text("makerRate"), change.text("takerRate"));
+                Invocation.of(
+                        FeeActions.FeeTier.class,
+                        END_OF_OPTIONS,
+                        change.text("feeTier"),
+                        change.text("makerRate"),
+                        change.text("takerRate"));
             case "VolumeTierChanged" ->
-                admin("volume-tier", change.text("feeTier"), change.text("assetId"), change.decimal("minVolume"));
-            case "EncodingVersionChanged" -> admin("encoding-version", change.text("encodingVersion"));
+                Invocation.of(
+                        FeeActions.VolumeTier.class,
+                        change.text("feeTier"),
+                        change.text("assetId"),
+                        change.decimal("minVolume"));
+            case "EncodingVersionChanged" ->
+                Invocation.of(ClusterActions.EncodingVersion.class, change.text("encodingVersion"));
             case "CapacityChanged" -> capacity(change);
             case "ConsumerChanged" ->
-                admin("consumer", change.text("consumer"), change.flag("enabled") ? "--register" : "--forget");
+                Invocation.of(
+                        RetentionActions.Consumer.class,
+                        change.text("consumer"),
+                        change.flag("enabled") ? RetentionActions.Consumer.REGISTER : RetentionActions.Consumer.FORGET);
             case "RetentionChanged" ->
-                admin(
-                        "retention",
-                        "--margin=" + duration(change, "marginNs"),
-                        "--scarce-members=" + change.text("scarceMembers"));
+                Invocation.of(
+                        RetentionActions.Retention.class,
+                        option(RetentionActions.Retention.MARGIN, duration(change, "marginNs")),
+                        option(RetentionActions.Retention.SCARCE_MEMBERS, change.text("scarceMembers")));
             default -> ofMarket(change);
         };
     }
@@ -73,9 +94,10 @@ final class RepairCommands {
         return apiKey(
                 key,
                 limit.flag("lifted")
-                        ? "--spend-freely"
-                        : "--spend=" + limit.text("asset") + "=" + limit.decimal("amount") + "/"
-                                + word(limit, "period"));
+                        ? SpendingOptions.SPEND_FREELY
+                        : option(
+                                SpendingOptions.SPEND,
+                                limit.text("asset") + "=" + limit.decimal("amount") + "/" + word(limit, "period")));
     }
 
     /** Returns the command for a change of a listing, which depends on the market's restored state. */
@@ -83,61 +105,109 @@ final class RepairCommands {
         final String market = change.text("market");
         final ListingState listing = ListingState.valueOf(change.text("listing"));
         if (listing == ListingState.DELISTED) {
-            return admin("delist", market);
+            return Invocation.of(ListingActions.Delist.class, market);
         }
         final Instant opens = Instant.ofEpochSecond(0, change.number("openTime"));
         final String opening;
         if (opens.isAfter(Instant.now())) {
-            opening = "--opens=" + opens;
+            opening = option(OpeningOptions.OPENS, opens.toString());
         } else if (listing == ListingState.ANNOUNCED && opens.equals(Instant.EPOCH)) {
-            opening = "--announced";
+            opening = OpeningOptions.ANNOUNCED;
         } else {
-            opening = isDelisted ? "" : "--now";
+            opening = isDelisted ? "" : ListingActions.Reschedule.NOW;
         }
         final String auction = change.number("openingAuctionNs") == 0 ? "" : duration(change, "openingAuctionNs");
-        return admin(isDelisted ? "relist" : "reschedule", market, opening, option("--opening-auction=", auction));
+        return Invocation.of(
+                isDelisted ? ListingActions.Relist.class : ListingActions.Reschedule.class,
+                market,
+                opening,
+                optional(OpeningOptions.OPENING_AUCTION, auction));
+    }
+
+    public static String unblock(final long account) {
+        return Invocation.of(
+                AccountActions.SetAccount.class, account, option(AccountActions.SetAccount.STATUS, "active"));
+    }
+
+    public static String block(final long account, final String reason) {
+        return Invocation.of(RiskActions.KillSwitch.class, account, option(ActionForm.REASON, reason));
+    }
+
+    /** The operator must fill in the address. */
+    public static String changeEmail(final long account) {
+        return Invocation.of(
+                PeopleActions.ChangeEmail.class, account, "NEW_ADDRESS", option(ActionForm.REASON, "restore"));
+    }
+
+    /** Moves a positive amount to a new account, whose number the operator must fill in. */
+    public static List<String> moveToNewAccount(
+            final long account, final String asset, final String amount, final String reason) {
+        return List.of(
+                Invocation.of(
+                        FundActions.Adjust.class,
+                        option(ActionForm.REASON, reason),
+                        END_OF_OPTIONS,
+                        account,
+                        asset,
+                        "-" + amount),
+                Invocation.of(
+                        FundActions.Adjust.class, option(ActionForm.REASON, reason), "NEW_ACCOUNT", asset, amount));
+    }
+
+    /** The operator must fill in the payment's reference. */
+    public static String completeWithdrawal(final long withdrawalId) {
+        return Invocation.of(
+                EndWithdrawalAction.class, withdrawalId, option(EndWithdrawalAction.COMPLETED, "REFERENCE"));
     }
 
     private static String ofMarket(final RecordedChange change) {
         final String market = change.text("market");
         return switch (change.event()) {
             case "InstrumentCreated" ->
-                admin(
-                        "create-instrument",
+                Invocation.of(
+                        CreateInstrumentAction.class,
                         change.text("instrumentId"),
                         market,
-                        "--tick=" + change.decimal("tickSize"),
-                        "--lot=" + change.decimal("lotSize"),
-                        "--max-quantity=" + change.decimal("maxOrderQuantity"),
-                        "--protection-band=" + change.text("protectionBand"));
+                        option(TermsOptions.TICK, change.decimal("tickSize")),
+                        option(TermsOptions.LOT, change.decimal("lotSize")),
+                        option(CreateInstrumentAction.MAX_QUANTITY, change.decimal("maxOrderQuantity")),
+                        option(CreateInstrumentAction.PROTECTION_BAND, change.text("protectionBand")));
             case RecordedChange.MARKET_TERMS ->
-                admin(
-                        "instrument-terms",
+                Invocation.of(
+                        InstrumentTermsAction.class,
                         market,
-                        "--tick=" + change.decimal("tickSize"),
-                        "--lot=" + change.decimal("lotSize"),
-                        "--min-notional=" + change.decimal("minNotional"));
+                        option(TermsOptions.TICK, change.decimal("tickSize")),
+                        option(TermsOptions.LOT, change.decimal("lotSize")),
+                        option(TermsOptions.MIN_NOTIONAL, change.decimal("minNotional")));
             case RecordedChange.MARKET_RULES ->
-                admin(
-                        "instrument-rules",
+                Invocation.of(
+                        StatusActions.Rules.class,
                         market,
-                        "--max-quantity=" + change.decimal("maxOrderQuantity"),
-                        "--protection-band=" + change.text("protectionBand"),
-                        "--collar=" + change.text("collar"),
-                        "--halt=" + duration(change, "haltDurationNs"),
-                        "--auction=" + duration(change, "auctionDurationNs"));
+                        option(StatusActions.Rules.MAX_QUANTITY, change.decimal("maxOrderQuantity")),
+                        option(StatusActions.Rules.PROTECTION_BAND, change.text("protectionBand")),
+                        option(StatusActions.Rules.COLLAR, change.text("collar")),
+                        option(StatusActions.Rules.HALT, duration(change, "haltDurationNs")),
+                        option(StatusActions.Rules.AUCTION, duration(change, "auctionDurationNs")));
             case RecordedChange.STATUS ->
-                admin("status", market, word(change, "status"), option("--reason=", change.text("reason")));
+                Invocation.of(
+                        StatusActions.SetStatus.class,
+                        market,
+                        word(change, "status"),
+                        optional(ActionForm.REASON, change.text("reason")));
             case "MarketFeesChanged" ->
                 change.flag("enabled")
-                        ? admin(
-                                "market-fees",
-                                "--",
+                        ? Invocation.of(
+                                FeeActions.MarketFees.class,
+                                END_OF_OPTIONS,
                                 market,
                                 change.text("feeTier"),
                                 change.text("makerRate"),
                                 change.text("takerRate"))
-                        : admin("market-fees", "--remove", market, change.text("feeTier"));
+                        : Invocation.of(
+                                FeeActions.MarketFees.class,
+                                FeeActions.MarketFees.REMOVE,
+                                market,
+                                change.text("feeTier"));
             default -> "# This build has no command for it: " + change.details();
         };
     }
@@ -147,60 +217,72 @@ final class RepairCommands {
         final String reference = deposit.text("reference");
         final boolean isId =
                 !reference.isEmpty() && new PaymentId(reference).hex().equals(deposit.text("id"));
-        return admin(
-                "deposit",
+        return Invocation.of(
+                FundActions.Deposit.class,
                 deposit.account(),
                 deposit.text("asset"),
                 deposit.decimal("amount"),
-                "--id=" + (isId ? reference : deposit.text("id")));
+                option(FundActions.Deposit.ID, isId ? reference : deposit.text("id")));
     }
 
     private static String balance(final RecordedChange change) {
-        final String id = option("--id=", change.text("reference"));
-        final String reason = "--reason=" + change.text("reason");
+        final String id = change.text("reference");
+        final String reason = option(ActionForm.REASON, change.text("reason"));
         if (change.text("kind").equals("MOVE")) {
             final FeeSource source = change.number("counterAccount") == FeeSource.TRADING.account()
                     ? FeeSource.TRADING
                     : FeeSource.WITHDRAWAL;
-            return admin(
-                    "collect-fees",
-                    id,
+            return Invocation.of(
+                    CollectFeesAction.class,
+                    optional(CollectFeesAction.ID, id),
                     reason,
                     source,
                     change.text("asset"),
                     change.decimal("amount"),
                     change.account());
         }
-        return admin("adjust", id, reason, "--", change.account(), change.text("asset"), change.decimal("amount"));
+        return Invocation.of(
+                FundActions.Adjust.class,
+                optional(FundActions.Adjust.ID, id),
+                reason,
+                END_OF_OPTIONS,
+                change.account(),
+                change.text("asset"),
+                change.decimal("amount"));
     }
 
     private static String account(final RecordedChange change) {
-        return admin(
-                "set-account",
+        return Invocation.of(
+                AccountActions.SetAccount.class,
                 change.account(),
-                "--status=" + word(change, "status"),
-                change.account() < ReservedAccounts.FIRST_SUB_ACCOUNT ? "--fee-tier=" + change.text("feeTier") : "",
-                "--max-open-orders=" + change.text("maxOpenOrders"),
-                "--max-orders-per-second=" + change.text("maxOrdersPerSecond"));
+                option(AccountActions.SetAccount.STATUS, word(change, "status")),
+                change.account() < ReservedAccounts.FIRST_SUB_ACCOUNT
+                        ? option(AccountActions.SetAccount.FEE_TIER, change.text("feeTier"))
+                        : "",
+                option(AccountActions.SetAccount.MAX_OPEN_ORDERS, change.text("maxOpenOrders")),
+                option(AccountActions.SetAccount.MAX_ORDERS_PER_SECOND, change.text("maxOrdersPerSecond")));
     }
 
     private static String apiKey(final RecordedChange key, final String spending) {
-        return admin(
-                "api-key",
+        return Invocation.of(
+                ApiKeyAction.class,
                 key.account(),
-                "--id=" + key.text("apiKeyId"),
-                "--create",
-                "--generation=" + key.text("generation"),
-                (key.number("permissions") & RecordedChange.MAY_TRADE) == 0 ? "--read-only" : "--trade",
-                (key.number("permissions") & RecordedChange.MAY_WITHDRAW) == 0 ? "--no-withdraw" : "--withdraw",
+                option(ApiKeyAction.ID, key.text("apiKeyId")),
+                ApiKeyAction.CREATE,
+                option(ApiKeyAction.GENERATION, key.text("generation")),
+                (key.number("permissions") & RecordedChange.MAY_TRADE) == 0
+                        ? ApiKeyAction.READ_ONLY
+                        : ApiKeyAction.TRADE,
+                (key.number("permissions") & RecordedChange.MAY_WITHDRAW) == 0
+                        ? ApiKeyAction.NO_WITHDRAW
+                        : ApiKeyAction.WITHDRAW,
                 spending);
     }
 
     private static String capacity(final RecordedChange change) {
         final Stream<String> limits = Stream.of(Resource.values())
-                .map(Resource::label)
-                .map(label -> "--" + label.replace('_', '-') + "=" + change.text(label));
-        return admin(Stream.concat(Stream.of("capacity"), limits).toArray());
+                .map(resource -> option(CapacityOptions.optionOf(resource), change.text(resource.label())));
+        return Invocation.of(CapacityAction.class, limits.toArray());
     }
 
     private static String duration(final RecordedChange change, final String field) {
@@ -209,13 +291,5 @@ final class RepairCommands {
 
     private static String word(final RecordedChange change, final String field) {
         return change.text(field).toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static String option(final String name, final String value) {
-        return value.isEmpty() ? "" : name + value;
-    }
-
-    private static String admin(final Object... words) {
-        return Repair.admin(words);
     }
 }

@@ -1,7 +1,8 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import static io.unidatum.exchange.cli.operator.admin.Invocation.option;
+
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
-import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.sbe.common.AccountStatus;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -31,7 +32,11 @@ record Restriction(RecordedChange lost, String effect, String byHand, AdminReque
         return new Restriction(
                 lost,
                 "API key " + key + " of account " + lost.account() + " is limited again: " + limit,
-                Repair.admin("api-key", lost.account(), "--id=" + key, "--disable"),
+                Invocation.of(
+                        ApiKeyAction.class,
+                        lost.account(),
+                        option(ApiKeyAction.ID, Long.toString(key)),
+                        ApiKeyAction.DISABLE),
                 commands -> limit.encode(commands.account(lost.account()), key));
     }
 
@@ -51,7 +56,7 @@ record Restriction(RecordedChange lost, String effect, String byHand, AdminReque
                 lost.is(RecordedChange.ALL_HALTED)
                         ? "All markets are halted again"
                         : market + " stays " + word + (until == 0 ? " until you resume it by name" : " for a time"),
-                Repair.admin("status", market, word),
+                Invocation.of(StatusActions.SetStatus.class, market, word),
                 commands -> commands.setInstrumentStatus()
                         .instrumentId(lost.number("instrumentId"))
                         .status(status)
@@ -65,7 +70,7 @@ record Restriction(RecordedChange lost, String effect, String byHand, AdminReque
         return new Restriction(
                 lost,
                 delists ? market + " is delisted again" : "The opening of " + market + " is postponed again",
-                delists ? Repair.admin("delist", market) : RepairCommands.listing(lost, false),
+                delists ? Invocation.of(ListingActions.Delist.class, market) : RepairCommands.listing(lost, false),
                 commands -> commands.setListing()
                         .instrumentId(lost.number("instrumentId"))
                         .listing(listing)

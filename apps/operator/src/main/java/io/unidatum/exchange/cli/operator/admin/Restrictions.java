@@ -80,7 +80,7 @@ record Restrictions(RestoredLedger ledger, RepairSender sender, Revocations revo
             sender.leave(new Repair(
                     "Sub-account " + lost.account() + " is blocked, because its limits are lost."
                             + " Unblock it once its master has set them again",
-                    Repair.admin("set-account", lost.account(), "--status=active")));
+                    RepairCommands.unblock(lost.account())));
         }
     }
 

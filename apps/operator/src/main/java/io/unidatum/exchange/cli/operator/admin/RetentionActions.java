@@ -27,6 +27,16 @@ final class RetentionActions {
                         + "margin if that is older."
             })
     static final class Consumers extends AdminAction {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.VIEWER,
+                    Approval.FOR_FUNDS,
+                    Fate.UNAFFECTED,
+                    new Words(Topic.CLUSTER, "Show the journal’s consumers"));
+        }
+
         @Override
         void run(final OperatorClient client) {
             final RetentionView view = retention();
@@ -60,14 +70,26 @@ final class RetentionActions {
                         + "must start again from a state image or a backup."
             })
     static final class Consumer extends AdminAction {
+        static final String REGISTER = "--register";
+        static final String FORGET = "--forget";
+
         @Parameters(paramLabel = "NAME", description = "Up to 16 lower-case letters, digits and hyphens")
         private String name;
 
         @ArgGroup(multiplicity = "1")
         private Choice choice;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.CLUSTER, "Register or remove a consumer").field(REGISTER, "The journal", ""));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -81,10 +103,10 @@ final class RetentionActions {
         }
 
         private static final class Choice {
-            @Option(names = "--register", description = "Keep the journal for it from now on")
+            @Option(names = REGISTER, description = "Keep the journal for it from now on")
             private boolean register;
 
-            @Option(names = "--forget", description = "No longer keep the journal for it")
+            @Option(names = FORGET, description = "No longer keep the journal for it")
             private boolean forget;
         }
     }
@@ -101,20 +123,38 @@ final class RetentionActions {
                 "Example: exchange admin retention --margin 3d --reason \"nightly backups, kept for two days\""
             })
     static final class Retention extends AdminAction {
+        static final String MARGIN = "--margin";
+        static final String SCARCE_MEMBERS = "--scarce-members";
+
         @Option(
-                names = "--margin",
+                names = MARGIN,
                 paramLabel = "TIME",
                 description = "More than the age of the oldest backup that you would restore, such as 2d; up to 366d")
         private String margin;
 
         @Option(
-                names = "--scarce-members",
+                names = SCARCE_MEMBERS,
                 paramLabel = "NUMBER",
                 description = "Number of nodes with full disks that suspends order entry, 1 to 16")
         private Integer scarceMembers;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.CLUSTER, "Change how long the journal is kept")
+                            .about("What you leave empty stays as it is.")
+                            .field(
+                                    MARGIN,
+                                    "Keep it for at least",
+                                    "Longer than the age of the oldest backup that you would restore; up to 366 days.")
+                            .field(SCARCE_MEMBERS, "Full disks that stop new orders", "1 to 16."));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -143,6 +183,16 @@ final class RetentionActions {
 
     @Command(name = "space", description = "Shows the nodes' disk usage, and where their logs and journals begin.")
     static final class Space extends AdminAction {
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.VIEWER,
+                    Approval.FOR_FUNDS,
+                    Fate.UNAFFECTED,
+                    new Words(Topic.CLUSTER, "Show disk space"));
+        }
+
         @Override
         void run(final OperatorClient client) {
             final RetentionView view = retention();

@@ -1,8 +1,9 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import static io.unidatum.exchange.cli.operator.admin.Invocation.option;
+
 import io.unidatum.exchange.cli.operator.recovery.CustomerKeys;
 import io.unidatum.exchange.cli.operator.recovery.RecordedChange;
-import io.unidatum.exchange.cli.operator.recovery.Repair;
 import io.unidatum.exchange.cli.operator.recovery.RestoredLedger;
 import io.unidatum.exchange.cli.operator.recovery.RestoredTerms;
 import io.unidatum.exchange.protocol.ReservedAccounts;
@@ -53,7 +54,7 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
                     && lacksStatus(change, AccountStatus.CLOSED)) {
                 final boolean isClosed = sender.send(
                         "Account " + account + " is closed again",
-                        Repair.admin("close-account", account),
+                        Invocation.of(CloseAccountAction.class, account),
                         AdminRequests.cancelFirmsOrders(account, 0, Side.NULL_VAL),
                         commands -> commands.account(account).closeAccount().reason(REASON));
                 if (!isClosed) {
@@ -67,7 +68,7 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
     void block(final long account) {
         sender.send(
                 "Account " + account + " is blocked, and its orders are cancelled",
-                Repair.admin("kill-switch", account),
+                Invocation.of(RiskActions.KillSwitch.class, account),
                 AdminRequests.killSwitch(account, REASON));
     }
 
@@ -125,7 +126,11 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
         sender.send(
                 "API key " + key.id() + " of account " + key.account() + " is "
                         + (isEnabled ? "restricted again" : "revoked"),
-                Repair.admin("api-key", key.account(), "--id=" + key.id(), "--disable"),
+                Invocation.of(
+                        ApiKeyAction.class,
+                        key.account(),
+                        option(ApiKeyAction.ID, Long.toString(key.id())),
+                        ApiKeyAction.DISABLE),
                 request(key, isEnabled, expireTime, networks));
     }
 
@@ -152,7 +157,8 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
                 || lost.flag("enabled") && lost.text("role").equals(role)) {
             return;
         }
-        final String command = Repair.admin("principal", role.toLowerCase(Locale.ROOT), key, "--disable");
+        final String command = Invocation.of(
+                ClusterActions.Principal.class, role.toLowerCase(Locale.ROOT), key, ClusterActions.Principal.DISABLE);
         if (key.equals(ownKey)) {
             sender.report("Your own key stays enabled, although it had lost its role. To disable it: " + command);
         } else {

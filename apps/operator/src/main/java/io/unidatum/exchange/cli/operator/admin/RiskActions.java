@@ -46,26 +46,31 @@ final class RiskActions {
                 "'exchange admin set-account' limits the number and rate of orders."
             })
     static final class AccountLimits extends AdminAction {
+        static final String INSTRUMENT = "--instrument";
+        static final String MAX_ORDER_QUANTITY = "--max-order-quantity";
+        static final String MAX_ORDER_NOTIONAL = "--max-order-notional";
+        static final String MAX_POSITION = "--max-position";
+
         @Parameters(paramLabel = "ACCOUNT", description = "Account number")
         private long account;
 
-        @Option(names = "--instrument", paramLabel = "SYMBOL", description = "Only in this instrument")
+        @Option(names = INSTRUMENT, paramLabel = "SYMBOL", description = "Only in this instrument")
         private String symbol;
 
         @Option(
-                names = "--max-order-quantity",
+                names = MAX_ORDER_QUANTITY,
                 paramLabel = "QUANTITY",
                 description = "Largest quantity of one order, in the base asset")
         private String maxQuantity;
 
         @Option(
-                names = "--max-order-notional",
+                names = MAX_ORDER_NOTIONAL,
                 paramLabel = "AMOUNT",
                 description = "Largest value of one order, in the quote asset")
         private String maxNotional;
 
         @Option(
-                names = "--max-position",
+                names = MAX_POSITION,
                 paramLabel = "QUANTITY",
                 description = "Largest position, long or short, in the base asset")
         private String maxPosition;
@@ -73,8 +78,23 @@ final class RiskActions {
         @Option(names = "--remove", description = "Remove the instrument's own limits; the account's apply again")
         private boolean remove;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.CUSTOMERS, "Set risk limits")
+                            .about("Limits the size of orders and positions; 0 means no limit. Open orders stay.")
+                            .field(MAX_ORDER_QUANTITY, "Largest order")
+                            .field(MAX_ORDER_NOTIONAL, "Largest value of an order")
+                            .field(MAX_POSITION, "Largest position")
+                            .field("--remove", "Remove this market’s own limits", "")
+                            .none(INSTRUMENT, "All without limits of their own"));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -156,6 +176,22 @@ final class RiskActions {
 
         @Option(names = "--firm", description = "Include the account's sub-accounts")
         private boolean firm;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.LOST,
+                    new Words(Topic.CUSTOMERS, "Cancel orders")
+                            .stops()
+                            .about("Cancels open orders. Their owners can continue to trade.")
+                            .field("ACCOUNT", "Account", "Its number, or “all”.")
+                            .field("--side", "Side", "")
+                            .field("--firm", "Include its sub-accounts", "")
+                            .none("--instrument", "All markets")
+                            .none("--side", "Both"));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -252,8 +288,20 @@ final class RiskActions {
         @Parameters(paramLabel = "ACCOUNT", description = "Account number")
         private long account;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.CUSTOMERS, "Block an account")
+                            .stops()
+                            .about("Blocks the account and cancels all its open orders, with those of its "
+                                    + "sub-accounts."));
+        }
 
         @Override
         void run(final OperatorClient client) {

@@ -11,14 +11,17 @@ import picocli.CommandLine.Option;
 
 /** The options that limit what an API key may spend. */
 final class SpendingOptions {
+    static final String SPEND = "--spend";
+    static final String SPEND_FREELY = "--spend-freely";
+
     @Option(
-            names = "--spend",
+            names = SPEND,
             paramLabel = "ASSET=AMOUNT/PERIOD",
             description = "Limits what the key may spend, such as USD=100/day; periods: hour, day (default of a new "
                     + "limit), week, total. Repeat it for each asset: a limited key can spend no other")
     private List<String> spend = List.of();
 
-    @Option(names = "--spend-freely", description = "Lifts all spending limits of the key")
+    @Option(names = SPEND_FREELY, description = "Lifts all spending limits of the key")
     private boolean spendFreely;
 
     /** A command, and the sentence that describes its effect. */

@@ -47,6 +47,16 @@ final class StatementAction extends AdminAction implements UsesRunningSettings {
     private LocalDate through;
 
     @Override
+    Declaration declaration() {
+        final Words words = new Words(Topic.CUSTOMERS, "Show a statement")
+                .about("An account’s opening and closing balances for a period.")
+                .field("--from", "First day")
+                .field("--through", "Last day");
+        return new Declaration(OperatorRole.VIEWER, Approval.FOR_FUNDS, Fate.UNAFFECTED, words)
+                .withAuditedRead("looked at a statement");
+    }
+
+    @Override
     boolean sendsCommands() {
         return false;
     }

@@ -59,6 +59,26 @@ final class StatusActions {
         private String duration;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "Change a market’s state")
+                            .about("Limits what a market accepts, or opens it with an auction.")
+                            .field("STATUS", "State", "")
+                            .field(
+                                    "--for",
+                                    "For how long",
+                                    "Only for a halt or an auction. Empty: until somebody changes it.")
+                            .choice("open", "Open: all orders")
+                            .choice("post-only", "Post only: orders that do not trade at once")
+                            .choice("cancel-only", "Cancel only: cancels and smaller quantities")
+                            .choice("halted", "Halted: cancels only")
+                            .choice("auction", "Auction: orders are collected, then trade at one price"));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             set(client, symbol, parseStatus(status), duration == null ? 0 : Durations.parseStatusLength(duration));
         }
@@ -79,6 +99,17 @@ final class StatusActions {
         private String duration;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "Halt a market")
+                            .stops()
+                            .field("--for", "For how long", "Empty: until somebody opens it."));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             set(client, symbol, InstrumentStatus.HALTED, duration == null ? 0 : Durations.parseStatusLength(duration));
         }
@@ -97,6 +128,15 @@ final class StatusActions {
         private String symbol;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "Open a market"));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             set(client, symbol, InstrumentStatus.OPEN, 0);
         }
@@ -113,14 +153,20 @@ final class StatusActions {
                         + "and an auction of 1 minute opens it again."
             })
     static final class Rules extends AdminAction {
+        static final String MAX_QUANTITY = "--max-quantity";
+        static final String PROTECTION_BAND = "--protection-band";
+        static final String COLLAR = "--collar";
+        static final String HALT = "--halt";
+        static final String AUCTION = "--auction";
+
         @Parameters(paramLabel = "SYMBOL", description = "An instrument")
         private String symbol;
 
-        @Option(names = "--max-quantity", paramLabel = "QUANTITY", description = "Largest quantity of one order")
+        @Option(names = MAX_QUANTITY, paramLabel = "QUANTITY", description = "Largest quantity of one order")
         private String maxQuantity;
 
         @Option(
-                names = "--protection-band",
+                names = PROTECTION_BAND,
                 paramLabel = "PPM",
                 converter = RateConverter.class,
                 description = "How far market orders may trade beyond the best or reference price, such as 10%%, "
@@ -128,7 +174,7 @@ final class StatusActions {
         private Integer band;
 
         @Option(
-                names = "--collar",
+                names = COLLAR,
                 paramLabel = "PPM",
                 converter = RateConverter.class,
                 description = "An order that would trade further than this from the last price halts the "
@@ -136,19 +182,36 @@ final class StatusActions {
         private Integer collar;
 
         @Option(
-                names = "--halt",
+                names = HALT,
                 paramLabel = "TIME",
                 description = "How long a halt by the collar lasts, up to 1d; 0: until an operator resumes trading")
         private String haltDuration;
 
         @Option(
-                names = "--auction",
+                names = AUCTION,
                 paramLabel = "TIME",
                 description = "How long the auction after a timed halt lasts, up to 1d; 0: no auction")
         private String auctionDuration;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.MARKETS,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MARKETS, "Change a market’s rules")
+                            .about("Open orders stay.")
+                            .field(
+                                    COLLAR,
+                                    "Price collar",
+                                    "An order that would trade further from the last price halts the market. 0: no "
+                                            + "collar.")
+                            .field(HALT, "Halt after the collar is hit", "Up to a day. 0: until somebody opens it.")
+                            .field(AUCTION, "Auction after a timed halt", "Up to a day. 0: no auction."));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -218,7 +281,7 @@ final class StatusActions {
     }
 
     private abstract static class StatusAction extends AdminAction {
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
 
         final void set(

@@ -54,6 +54,15 @@ final class StatusPageActions {
         private Instant incident;
 
         @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.LOST,
+                    new Words(Topic.STATUS_PAGE, "Publish a message").field("--incident", "Incident", "", "HIDDEN"));
+        }
+
+        @Override
         void run(final OperatorClient client) {
             final String text = message.replaceAll("[\\p{Cc}&&[^\\n]]", "").strip();
             if (text.isEmpty() || text.length() > MAX_TEXT_LENGTH) {
@@ -75,6 +84,15 @@ final class StatusPageActions {
     static final class Retract extends StatusPageAction {
         @Parameters(paramLabel = "NUMBER", description = "Number of the message")
         private long id;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.SUPPORT,
+                    Approval.FOR_FUNDS,
+                    Fate.LOST,
+                    new Words(Topic.NONE, "Take a message back").field("NUMBER", "Message"));
+        }
 
         @Override
         void run(final OperatorClient client) {

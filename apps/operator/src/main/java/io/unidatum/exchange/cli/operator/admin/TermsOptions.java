@@ -5,14 +5,18 @@ import picocli.CommandLine.Option;
 
 /** The options that set an instrument's steps and minimum order value. */
 final class TermsOptions {
-    @Option(names = "--tick", paramLabel = "PRICE", description = "Price step")
+    static final String TICK = "--tick";
+    static final String LOT = "--lot";
+    static final String MIN_NOTIONAL = "--min-notional";
+
+    @Option(names = TICK, paramLabel = "PRICE", description = "Price step")
     private String tick;
 
-    @Option(names = "--lot", paramLabel = "QUANTITY", description = "Quantity step")
+    @Option(names = LOT, paramLabel = "QUANTITY", description = "Quantity step")
     private String lot;
 
     @Option(
-            names = "--min-notional",
+            names = MIN_NOTIONAL,
             paramLabel = "AMOUNT",
             description = "Minimum value of a new order, in the quote asset; at least 0.00001")
     private String minNotional;

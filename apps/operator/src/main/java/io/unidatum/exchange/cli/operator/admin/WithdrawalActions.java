@@ -29,13 +29,13 @@ final class WithdrawalActions {
 
     /** Mutually exclusive options that enable or disable withdrawals. Without either, the state is unchanged. */
     static final class Switch {
-        @Option(names = "--enable", required = true, description = "Allow withdrawals of the asset")
+        static final String ENABLE = "--enable";
+        static final String DISABLE = "--disable";
+
+        @Option(names = ENABLE, required = true, description = "Allow withdrawals of the asset")
         private boolean enable;
 
-        @Option(
-                names = "--disable",
-                required = true,
-                description = "Refuse new withdrawals, and let the open ones wait")
+        @Option(names = DISABLE, required = true, description = "Refuse new withdrawals, and let the open ones wait")
         private boolean disable;
     }
 
@@ -52,17 +52,21 @@ final class WithdrawalActions {
                 "Example: exchange admin withdrawal-rules DEC --fee 0.01 --minimum 0.1 --daily-limit 100000 --enable"
             })
     static final class Rules extends AdminAction {
+        static final String FEE = "--fee";
+        static final String MINIMUM = "--minimum";
+        static final String DAILY_LIMIT = "--daily-limit";
+
         @Parameters(paramLabel = "ASSET", description = "Name or number of the asset")
         private String asset;
 
-        @Option(names = "--fee", paramLabel = "AMOUNT", description = "Fee of each withdrawal, in the asset")
+        @Option(names = FEE, paramLabel = "AMOUNT", description = "Fee of each withdrawal, in the asset")
         private String fee;
 
-        @Option(names = "--minimum", paramLabel = "AMOUNT", description = "Smallest amount")
+        @Option(names = MINIMUM, paramLabel = "AMOUNT", description = "Smallest amount")
         private String minimum;
 
         @Option(
-                names = "--daily-limit",
+                names = DAILY_LIMIT,
                 paramLabel = "AMOUNT",
                 description = "Maximum that an account can withdraw per UTC day, without fees; 0: no limit")
         private String dailyLimit;
@@ -70,8 +74,23 @@ final class WithdrawalActions {
         @ArgGroup
         private Switch state;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
+        @Option(names = ActionForm.REASON, paramLabel = "TEXT", defaultValue = "", description = "Reason for the audit")
         private String reason;
+
+        @Override
+        Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.TREASURY,
+                    Approval.FOR_FUNDS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.MONEY, "Change withdrawal rules")
+                            .about("Open withdrawals keep their fee. Do not open assets that need a tag or memo, or "
+                                    + "addresses of over 64 characters.")
+                            .field(FEE, "Fee", "")
+                            .field(MINIMUM, "Smallest amount", "")
+                            .field(DAILY_LIMIT, "Daily limit of an account", "Per UTC day, without fees. 0: no limit.")
+                            .field(Switch.ENABLE, "Withdrawals", ""));
+        }
 
         @Override
         void run(final OperatorClient client) {
@@ -163,7 +182,7 @@ final class WithdrawalActions {
 
     /** Returns a line to append to a proposal, or nothing. The audit log keeps only first lines, and so no names. */
     static String beneficiaryLine(final WithdrawalView withdrawal) {
-        return withdrawal.beneficiary().isEmpty() ? "" : "\n" + AdminRunner.PAYEE + payee(withdrawal);
+        return withdrawal.beneficiary().isEmpty() ? "" : "\n" + ActionForm.PAYEE + payee(withdrawal);
     }
 
     static String payee(final WithdrawalView withdrawal) {

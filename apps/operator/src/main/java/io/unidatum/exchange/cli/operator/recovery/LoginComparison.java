@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.cli.operator.admin.RepairCommands;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -171,8 +172,8 @@ public final class LoginComparison {
             repairs.add(new Repair(
                     "Account " + login.account() + " is blocked, because its owner's new e-mail address is lost."
                             + " Identify the owner, and unblock it once the address has changed",
-                    Repair.admin("people", "change-email", login.account(), "NEW_ADDRESS", "--reason=restore"),
-                    Repair.admin("set-account", login.account(), "--status=active")));
+                    RepairCommands.changeEmail(login.account()),
+                    RepairCommands.unblock(login.account())));
         }
     }
 
@@ -183,14 +184,13 @@ public final class LoginComparison {
                 restored,
                 FUNDS,
                 row -> {
-                    final String reason = "--reason=log-in of account " + account + " lost";
+                    final String reason = "log-in of account " + account + " lost";
                     final String amount = Decimal8.format(row.getLong(2));
-                    commands.add(Repair.admin("adjust", reason, "--", account, row.getString(1), "-" + amount));
-                    commands.add(Repair.admin("adjust", reason, "NEW_ACCOUNT", row.getString(1), amount));
+                    commands.addAll(RepairCommands.moveToNewAccount(account, row.getString(1), amount, reason));
                 },
                 account);
         if (!commands.isEmpty()) {
-            commands.add(0, Repair.admin("kill-switch", account, "--reason=log-in lost"));
+            commands.add(0, RepairCommands.block(account, "log-in lost"));
             repairs.add(new Repair(
                     "Account " + account + " holds money, but its log-in is lost. Its owner must sign up again",
                     commands));

@@ -1,10 +1,7 @@
 package io.unidatum.exchange.cli.operator.recovery;
 
-import io.unidatum.exchange.cli.base.ShellWord;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A lost change that only an operator can decide on.
@@ -18,15 +15,6 @@ public record Repair(String what, List<String> commands) {
 
     public Repair(final String what, final String... commands) {
         this(what, List.of(commands));
-    }
-
-    /** Returns an {@code exchange admin} command, quoted for a shell. Empty words are left out. */
-    public static String admin(final Object... words) {
-        return Stream.of(words)
-                .map(String::valueOf)
-                .filter(word -> !word.isEmpty())
-                .map(ShellWord::of)
-                .collect(Collectors.joining(" ", "exchange admin ", ""));
     }
 
     /** Prints the repair as part of a shell script. */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.recovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.cli.operator.admin.RepairCommands;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
@@ -187,7 +188,7 @@ public record RestoredLedger(Connection connection) {
                 row -> new Repair(
                         "Withdrawal " + row.getLong(1) + " of " + Decimal8.format(row.getLong(2)) + " "
                                 + row.getString(3) + " is open. Run this only if your bank or custodian has paid it",
-                        Repair.admin("end-withdrawal", row.getLong(1), "--completed=REFERENCE")));
+                        RepairCommands.completeWithdrawal(row.getLong(1))));
     }
 
     private static List<Object> key(final RecordedChange change) {

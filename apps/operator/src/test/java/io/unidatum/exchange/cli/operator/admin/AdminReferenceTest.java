@@ -32,13 +32,29 @@ class AdminReferenceTest {
             [Administration](administration.md) explains the usual tasks. Each action also takes the
             [settings](../configuration.md) that locate the cluster, the operator's key and PostgreSQL.
             An action that is rejected says why, and exits with 1.
+
+            Each action also names the role that it needs on [the operators' page](operators-page.md), and
+            the fate of its changes if [a restore loses them](backup.md#lost-changes). On that page, an action that
+            moves funds above its operator's daily limit also needs approval.
             """;
+
+    private final CommandLine admin = OperatorCommandLine.of(SettingSource.load(Map.of(), new String[0]), "admin")
+            .getSubcommands()
+            .get("admin");
+
+    @Test
+    void shouldHaveWordsOnlyForFieldsThatExist() {
+        assertThat(actions(admin).map(ActionForm::of).filter(ActionForm::isOnPage))
+                .isNotEmpty()
+                .allSatisfy(form -> assertThat(form.declaration().words().namedFields())
+                        .as(form.name())
+                        .isSubsetOf(form.fields().stream()
+                                .map(ActionForm.Field::name)
+                                .toList()));
+    }
 
     @Test
     void shouldDescribeEveryAction() throws IOException {
-        final CommandLine admin = OperatorCommandLine.of(SettingSource.load(Map.of(), new String[0]), "admin")
-                .getSubcommands()
-                .get("admin");
         final String reference = actions(admin)
                 .sorted(Comparator.comparing(CommandSpec::qualifiedName))
                 .map(AdminReferenceTest::section)
@@ -65,6 +81,12 @@ class AdminReferenceTest {
         final ActionForm form = ActionForm.of(action);
         final StringBuilder text = new StringBuilder("\n## " + form.name() + "\n");
         text.append(escaped(String.join(" ", form.description()))).append('\n');
+        if (form.declaration() != null) {
+            text.append('\n')
+                    .append(access(form.declaration()))
+                    .append(fate(form.declaration().fate()))
+                    .append('\n');
+        }
         final List<ActionForm.Field> fields = form.fields().stream()
                 .filter(field -> !field.name().startsWith("--")
                         || !action.findOption(field.name()).hidden())
@@ -78,6 +100,23 @@ class AdminReferenceTest {
                 .map(line -> line.substring(EXAMPLE.length()).replace("%%", "%") + "\n")
                 .collect(Collectors.joining());
         return text + (examples.isEmpty() ? "" : "\n```\n" + examples + "```\n");
+    }
+
+    private static String access(final Declaration action) {
+        if (!action.isOnPage()) {
+            return "Only on the command line.";
+        }
+        return "Role: " + action.role().word()
+                + (action.approval().isAlwaysNeeded() ? ", with a second operator's approval." : ".");
+    }
+
+    private static String fate(final Fate fate) {
+        return switch (fate) {
+            case APPLIED_AGAIN -> " After a restore: applied again, as far as it restricts.";
+            case REPORTED -> " After a restore: reported.";
+            case LOST -> " After a restore: lost.";
+            case UNAFFECTED -> "";
+        };
     }
 
     private static String row(final CommandSpec action, final ActionForm.Field field) {
