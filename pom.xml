@@ -149,6 +149,9 @@
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <webauthn4j.jackson.version>3.3.1</webauthn4j.jackson.version>
     <webauthn4j.jackson.annotations.version>2.23</webauthn4j.jackson.annotations.version>
+    <okhttp.version>5.5.1</okhttp.version>
+    <!-- OkHttp asks for an older version, in which scanners report CVE-2026-53914. -->
+    <kotlin.version>2.4.21</kotlin.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
@@ -531,6 +534,23 @@
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-cbor</artifactId>
         <version>${webauthn4j.jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.okhttp3</groupId>
+        <artifactId>okhttp-jvm</artifactId>
+        <version>${okhttp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>${kotlin.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only Kotlin's compiler reads them. -->
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.nayuki</groupId>

@@ -52,10 +52,8 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- For BoundedVertxClient, whose users depend on Vert.x themselves. -->
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-      <optional>true</optional>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-jvm</artifactId>
     </dependency>
     <dependency>
       <!-- Of QrCodes: whoever draws some has it. -->

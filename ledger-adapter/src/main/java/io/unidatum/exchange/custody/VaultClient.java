@@ -6,11 +6,11 @@ import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.RecordIdentity;
 import io.unidatum.exchange.network.VaultProtocol;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import io.unidatum.exchange.runtime.settings.UrlList;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,13 +127,12 @@ public final class VaultClient {
     private <T> Response<T> send(final URI url, final String action, final Object request, final Class<T> type)
             throws NodeException {
         try {
-            final HttpResponse<String> response = http.send(HttpRequest.newBuilder(url.resolve("/vault/" + action))
-                    .header("Authorization", "Bearer " + secret)
-                    .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(request)))
-                    .build());
+            final HttpReply<String> response = http.send(
+                    HttpCall.post(url.resolve("/vault/" + action).toString(), MAPPER.writeValueAsBytes(request))
+                            .header("Authorization", "Bearer " + secret));
             final boolean isAnswer = response.statusCode() == OK || REFUSALS.contains(response.statusCode());
             final RecordIdentity record = RecordIdentity.parse(
-                    response.headers().firstValue(VaultProtocol.RECORD_HEADER).orElse(null));
+                    response.header(VaultProtocol.RECORD_HEADER).orElse(null));
             if (isAnswer) {
                 admit(url, record);
             }
@@ -143,7 +142,7 @@ public final class VaultClient {
                 throw isAnswer ? NodeException.definite(message) : new NodeException(message);
             }
             final String standbys =
-                    response.headers().firstValue(VaultProtocol.STANDBYS_HEADER).orElse("");
+                    response.header(VaultProtocol.STANDBYS_HEADER).orElse("");
             return new Response<>(
                     MAPPER.readerForListOf(type).readValue(response.body()),
                     record,

@@ -1,16 +1,17 @@
 package io.unidatum.exchange.webhooks;
 
 import io.unidatum.exchange.runtime.WebhookUrl;
-import io.unidatum.exchange.runtime.http.BoundedVertxClient.Status;
-import io.unidatum.exchange.runtime.http.NotSentException;
-import io.unidatum.exchange.runtime.http.ServerAddresses;
-import io.vertx.core.Future;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,20 +28,22 @@ import javax.net.ssl.SSLException;
  */
 final class DeliveryClient {
     /**
-     * The maximum size of a response's headers and of its body. The body is read only so that the connection can be
-     * reused.
+     * The maximum size of a response's body, which is read only so that the connection can be reused.
      */
-    static final int MAX_RESPONSE_BYTES = 16 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024;
 
     private static final int MAX_ADDRESSES = 3;
 
     private final SenderContext ctx;
     private final Transport transport;
 
-    /** Sends an HTTP request and returns the response status. Its client is configured with {@link #options}. */
+    /** The status of a response, and its Retry-After header or null. */
+    record Status(int code, String retryAfter) {}
+
+    /** Sends an HTTP request to an address, and returns the response status. */
     @FunctionalInterface
     interface Transport {
-        Future<Status> send(RequestOptions request, String body, Duration timeout);
+        Status send(HttpCall request, InetAddress address) throws IOException;
     }
 
     DeliveryClient(final SenderContext ctx, final Transport transport) {
@@ -48,14 +51,16 @@ final class DeliveryClient {
         this.transport = transport;
     }
 
-    static HttpClientOptions options(final SenderContext ctx) {
-        return new HttpClientOptions()
-                .setVerifyHost(true)
-                .setForceSni(true)
-                .setConnectTimeout((int) ctx.timeout.toMillis())
-                .setMaxHeaderSize(MAX_RESPONSE_BYTES)
-                // Stay below servers' idle timeouts: a connection closed during a request costs a retry.
-                .setKeepAliveTimeout(1);
+    /** Creates the real transport. It trusts the JDK's authorities if {@code trusted} is null. */
+    static Transport transport(final SenderContext ctx, final List<Certificate> trusted) {
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(ctx.timeout, MAX_RESPONSE_BYTES);
+        // Customers must not wait for each other's connections.
+        limits.maxConnections = ctx.concurrency;
+        // Stay below servers' idle timeouts: a connection closed during a request costs a retry.
+        limits.keepAlive = Duration.ofSeconds(1);
+        limits.trusted = trusted;
+        final BoundedHttpClient http = new BoundedHttpClient(limits);
+        return (request, address) -> http.stream(request.address(address), MAX_RESPONSE_BYTES, DeliveryClient::status);
     }
 
     /** Delivers a message, and throws unless the server responds with 2xx. */
@@ -111,17 +116,17 @@ final class DeliveryClient {
             if (shareMs <= 0) {
                 throw timedOut();
             }
-            final RequestOptions request = request(url, addresses.get(i)).setConnectTimeout(shareMs);
-            headers.forEach(request::putHeader);
+            final HttpCall request = request(url, body)
+                    .connectTimeout(Duration.ofMillis(shareMs))
+                    .timeout(Duration.ofMillis(millisUntil(deadlineNs)));
+            headers.forEach(request::header);
             try {
-                return transport
-                        .send(request, body, Duration.ofMillis(millisUntil(deadlineNs)))
-                        .await();
-            } catch (final Exception ex) {
+                return transport.send(request, addresses.get(i));
+            } catch (final IOException ex) {
                 if (ex instanceof HttpTimeoutException) {
                     throw timedOut();
                 }
-                if (!(ex instanceof NotSentException)) {
+                if (!(ex instanceof ConnectException)) {
                     throw new DeliveryException("the connection ended without a valid HTTP response");
                 }
                 if (ex.getCause() instanceof SSLException) {
@@ -133,19 +138,20 @@ final class DeliveryClient {
         throw new DeliveryException("no connection to " + url.host() + ":" + url.port());
     }
 
-    /**
-     * Builds a request that connects to the address, but uses the host name for SNI, verification and the Host header.
-     */
-    private static RequestOptions request(final WebhookUrl url, final InetAddress address) {
-        return new RequestOptions()
-                .setServer(ServerAddresses.literal(address, url.port()))
-                .setHost(url.host())
-                .setPort(url.port())
-                .setSsl(url.isTls())
-                .setMethod(HttpMethod.POST)
-                .setURI(url.target())
-                .putHeader("Content-Type", "application/json")
-                .putHeader("User-Agent", "exchange-webhooks");
+    private static HttpCall request(final WebhookUrl url, final String body) {
+        final String server = (url.isTls() ? "https://" : "http://") + url.host() + ":" + url.port();
+        return HttpCall.postJson(server + url.target(), body).header("User-Agent", "exchange-webhooks");
+    }
+
+    private static Status status(final HttpReply<InputStream> response) {
+        final Status status =
+                new Status(response.statusCode(), response.header("Retry-After").orElse(null));
+        try {
+            response.body().transferTo(OutputStream.nullOutputStream());
+        } catch (final IOException ex) {
+            // The status counts even if the body is too long or is truncated.
+        }
+        return status;
     }
 
     private DeliveryException timedOut() {

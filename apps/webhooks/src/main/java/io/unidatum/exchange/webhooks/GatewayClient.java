@@ -1,16 +1,18 @@
 package io.unidatum.exchange.webhooks;
 
-import io.unidatum.exchange.runtime.http.BoundedVertxClient;
-import io.unidatum.exchange.runtime.http.ServerAddresses;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.PoolOptions;
-import io.vertx.core.http.RequestOptions;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +25,7 @@ import java.util.stream.Stream;
 final class GatewayClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 64 * 1024 * 1024;
-    private static final int CONNECTIONS = 16;
-    private static final int CONNECT_TIMEOUT_MS = 2_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * Reports outlast a failover of PostgreSQL, because an unreported message is delivered again. They also outlast the
@@ -37,22 +38,29 @@ final class GatewayClient {
     private static final long RETRY_MS = 500;
 
     private final SenderContext ctx;
-    private final BoundedVertxClient http;
+    private final BoundedHttpClient http;
     private final BooleanSupplier isClosing;
 
     /** Selects one of the addresses of the gateways' name. It advances when that address fails. */
     private final AtomicInteger turn = new AtomicInteger();
 
-    GatewayClient(final SenderContext ctx, final Vertx vertx, final BooleanSupplier isClosing) {
+    GatewayClient(final SenderContext ctx, final BooleanSupplier isClosing) throws IOException {
         this.isClosing = isClosing;
         this.ctx = ctx;
-        final HttpClientOptions options =
-                new HttpClientOptions().setForceSni(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
-        if (ctx.gatewayCaFile != null) {
-            options.setTrustOptions(new PemTrustOptions().addCertPath(ctx.gatewayCaFile.toString()));
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(TIMEOUT, MAX_RESPONSE_BYTES);
+        limits.connectTimeout = CONNECT_TIMEOUT;
+        // Calls to a lost address must leave room for those to the others.
+        limits.maxConnections = ctx.concurrency + 1;
+        limits.trusted = ctx.gatewayCaFile == null ? null : certificates(ctx.gatewayCaFile);
+        http = new BoundedHttpClient(limits);
+    }
+
+    private static List<Certificate> certificates(final Path file) throws IOException {
+        try (InputStream pem = Files.newInputStream(file)) {
+            return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(pem));
+        } catch (final IOException | CertificateException ex) {
+            throw new IOException("WEBHOOKS_GATEWAY_CA_FILE must name a file of certificates in PEM: " + ex, ex);
         }
-        http = new BoundedVertxClient(
-                vertx, options, new PoolOptions().setHttp1MaxSize(CONNECTIONS), MAX_RESPONSE_BYTES);
     }
 
     /** Leases up to {@code limit} endpoints that have pending messages. */
@@ -78,19 +86,16 @@ final class GatewayClient {
     }
 
     private JsonObject post(final String action, final JsonObject body) throws IOException {
-        final RequestOptions options = new RequestOptions()
-                .setMethod(HttpMethod.POST)
-                .setAbsoluteURI(
-                        ctx.gatewayUrl.resolve("/webhook-sender/" + action).toString())
-                .putHeader("Authorization", "Bearer " + ctx.secret)
-                .putHeader("Content-Type", "application/json");
+        final HttpCall request = HttpCall.postJson(
+                        ctx.gatewayUrl.resolve("/webhook-sender/" + action).toString(), body.encode())
+                .header("Authorization", "Bearer " + ctx.secret);
         final JsonObject result;
         try {
-            final BoundedVertxClient.Response response = send(options, body.encode());
-            result = response.body().toString().startsWith("{")
-                    ? response.body().toJsonObject()
-                    : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.status()));
-        } catch (final Exception ex) {
+            final HttpReply<String> response = send(request);
+            result = response.body().startsWith("{")
+                    ? new JsonObject(response.body())
+                    : JsonObject.of("error", JsonObject.of("message", "HTTP " + response.statusCode()));
+        } catch (final IOException | DecodeException ex) {
             throw new IOException(ctx.gatewayUrl + " does not answer (" + ex + "): see WEBHOOKS_GATEWAY_URL", ex);
         }
         if (result.getValue("error") instanceof JsonObject error) {
@@ -99,8 +104,8 @@ final class GatewayClient {
         return result;
     }
 
-    /** Chooses the address here, because Vert.x would always connect to the first one, even if its host is lost. */
-    private BoundedVertxClient.Response send(final RequestOptions options, final String body) throws IOException {
+    /** Chooses the address here, because the client would always connect to the first one, even if its host is lost. */
+    private HttpReply<String> send(final HttpCall request) throws IOException {
         // Name servers rotate their responses, so the addresses need a stable order.
         final List<InetAddress> addresses = Stream.of(ctx.resolver.resolve(ctx.gatewayUrl.getHost()))
                 .sorted(Comparator.comparing((InetAddress address) -> address.getAddress().length)
@@ -108,13 +113,15 @@ final class GatewayClient {
                 .toList();
         final int current = turn.get();
         final InetAddress address = addresses.get(Math.floorMod(current, addresses.size()));
-        options.setServer(ServerAddresses.literal(address, options.getPort()));
-        return http.send(options, body, TIMEOUT)
-                .andThen(result -> {
-                    if (result.failed() || result.result().status() >= 500) {
-                        turn.compareAndSet(current, current + 1);
-                    }
-                })
-                .await();
+        try {
+            final HttpReply<String> response = http.send(request.address(address));
+            if (response.statusCode() >= 500) {
+                turn.compareAndSet(current, current + 1);
+            }
+            return response;
+        } catch (final IOException ex) {
+            turn.compareAndSet(current, current + 1);
+            throw ex;
+        }
     }
 }

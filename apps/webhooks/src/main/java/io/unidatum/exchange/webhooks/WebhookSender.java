@@ -6,11 +6,6 @@ import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.health.Diagnosis;
-import io.unidatum.exchange.runtime.http.BoundedVertxClient;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Map;
@@ -37,10 +32,6 @@ public final class WebhookSender implements AutoCloseable {
     private static final long LEASE_MARGIN_MS = 2_000;
 
     private final SenderContext ctx;
-    private final Vertx vertx = Vertx.vertx(new VertxOptions()
-            .setEventLoopPoolSize(2)
-            .setFileSystemOptions(
-                    new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
     private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named(COMPONENT));
     private final AtomicInteger busy = new AtomicInteger();
     private final Semaphore released = new Semaphore(0);
@@ -60,7 +51,7 @@ public final class WebhookSender implements AutoCloseable {
     /**
      * Starts a sender. A gateway need not be reachable yet.
      *
-     * @throws IOException if its port cannot be bound.
+     * @throws IOException if its port cannot be bound, or WEBHOOKS_GATEWAY_CA_FILE cannot be read.
      */
     public static WebhookSender launch(final SenderContext ctx) throws IOException {
         ctx.conclude();
@@ -75,14 +66,8 @@ public final class WebhookSender implements AutoCloseable {
     }
 
     private void start() throws IOException {
-        gateway = new GatewayClient(ctx, vertx, () -> isClosed);
-        // Customers who share a host must not wait for each other's connections.
-        final BoundedVertxClient http = new BoundedVertxClient(
-                vertx,
-                DeliveryClient.options(ctx),
-                new PoolOptions().setHttp1MaxSize(ctx.concurrency),
-                DeliveryClient.MAX_RESPONSE_BYTES);
-        deliveryClient = new DeliveryClient(ctx, http::sendForStatus);
+        gateway = new GatewayClient(ctx, () -> isClosed);
+        deliveryClient = new DeliveryClient(ctx, DeliveryClient.transport(ctx, null));
         metrics.gauge("exchange_webhooks_up", "1 if a gateway hands out work", () -> problem.isEmpty() ? 1 : 0)
                 .gauge(
                         "exchange_webhooks_busy_ratio",
@@ -106,7 +91,7 @@ public final class WebhookSender implements AutoCloseable {
         Unchecked.await(
                 () -> threads.awaitTermination(ctx.timeout.toMillis() + LEASE_MARGIN_MS, TimeUnit.MILLISECONDS));
         threads.shutdownNow();
-        CloseHelper.quietCloseAll(server, metrics, () -> vertx.close().await());
+        CloseHelper.quietCloseAll(server, metrics);
     }
 
     private void poll() {

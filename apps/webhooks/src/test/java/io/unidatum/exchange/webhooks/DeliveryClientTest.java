@@ -6,25 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.runtime.IpNetworks;
-import io.unidatum.exchange.runtime.http.BoundedVertxClient;
-import io.unidatum.exchange.runtime.http.NotSentException;
 import io.unidatum.exchange.testing.Slow;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.PfxOptions;
-import io.vertx.core.net.SocketAddress;
+import java.io.File;
 import java.net.ConnectException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +38,14 @@ class DeliveryClientTest {
     private static final List<String> RECEIVED = new CopyOnWriteArrayList<>();
     private static final List<String> HUNG_UP = new CopyOnWriteArrayList<>();
 
-    private static DatagramSocket silentNameServer;
     private static Vertx vertx;
-    private static BoundedVertxClient trusting;
+    private static DeliveryClient.Transport trusting;
     private static int port;
 
+    private final String server = HOST + ":" + port;
     private final SenderContext ctx = new SenderContext();
     private final List<String> dialled = new ArrayList<>();
-    private BoundedVertxClient client = trusting;
+    private DeliveryClient.Transport client = trusting;
 
     @BeforeAll
     static void start(@TempDir final Path folder) throws Exception {
@@ -66,22 +59,15 @@ class DeliveryClientTest {
         }
         assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
         final PfxOptions certificate = new PfxOptions().setPath(store).setPassword(PASSWORD);
-        // This name server never responds, so the test fails if the HTTP client resolves a name itself.
-        silentNameServer = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"));
-        vertx = Vertx.vertx(new VertxOptions()
-                .setAddressResolverOptions(
-                        new AddressResolverOptions().addServer("127.0.0.1:" + silentNameServer.getLocalPort())));
+        vertx = Vertx.vertx();
         port = vertx.createHttpServer(
                         new HttpServerOptions().setSsl(true).setSni(true).setKeyCertOptions(certificate))
                 .requestHandler(request -> request.body().onSuccess(body -> answer(request, body.toString())))
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        trusting = open(DeliveryClient.options(new SenderContext()).setTrustOptions(certificate));
-    }
-
-    private static BoundedVertxClient open(final HttpClientOptions options) {
-        return new BoundedVertxClient(vertx, options, new PoolOptions(), DeliveryClient.MAX_RESPONSE_BYTES);
+        final KeyStore keys = KeyStore.getInstance(new File(store), PASSWORD.toCharArray());
+        trusting = DeliveryClient.transport(new SenderContext(), List.of(keys.getCertificate("mykey")));
     }
 
     private static void answer(final HttpServerRequest request, final String body) {
@@ -109,7 +95,6 @@ class DeliveryClientTest {
     @AfterAll
     static void stop() {
         vertx.close().await();
-        silentNameServer.close();
     }
 
     @BeforeEach
@@ -121,19 +106,27 @@ class DeliveryClientTest {
 
     @Test
     void shouldDialTheCheckedAddressAndNameTheHost() throws DeliveryException {
-        post(HOST + "/in?token=1");
+        post(server + "/in?token=1");
 
-        assertThat(dialled).containsExactly(PUBLIC + ":443");
-        assertThat(RECEIVED).containsExactly(HOST + " " + HOST + " /in?token=1 evt_1 {}");
+        assertThat(dialled).containsExactly(PUBLIC + ":" + port);
+        assertThat(RECEIVED).containsExactly(HOST + " " + server + " /in?token=1 evt_1 {}");
+    }
+
+    @Test
+    void shouldDialPort443ByDefault() {
+        resolveTo(UNREACHABLE);
+
+        assertThatThrownBy(() -> post(HOST)).hasMessage("no connection to " + HOST + ":443");
+        assertThat(dialled).containsExactly(UNREACHABLE + ":443");
     }
 
     @Test
     void shouldCheckAgainForEachMessageThoughAConnectionIsOpen() throws DeliveryException {
-        post(HOST);
+        post(server);
         resolveTo("10.0.0.1");
 
-        assertThatThrownBy(() -> post(HOST)).hasMessageContaining("not public");
-        assertThat(dialled).containsExactly(PUBLIC + ":443");
+        assertThatThrownBy(() -> post(server)).hasMessageContaining("not public");
+        assertThat(dialled).containsExactly(PUBLIC + ":" + port);
     }
 
     @Test
@@ -142,13 +135,13 @@ class DeliveryClientTest {
         ctx.allowsLocalhost = true;
         for (final String other : List.of("127.0.0.1", "192.168.0.1", "fd00::1", "64:ff9b::10.0.0.1", "12.0.0.1")) {
             resolveTo(PUBLIC, PUBLIC, PUBLIC, other);
-            assertThatThrownBy(() -> post(HOST))
+            assertThatThrownBy(() -> post(server))
                     .hasMessage(HOST + " does not resolve, or has an address that is not public");
         }
         ctx.resolver = host -> {
             throw new UnknownHostException(host);
         };
-        assertThatThrownBy(() -> post(HOST))
+        assertThatThrownBy(() -> post(server))
                 .hasMessage(HOST + " does not resolve, or has an address that is not public");
         assertThat(dialled).isEmpty();
     }
@@ -166,9 +159,9 @@ class DeliveryClientTest {
     void shouldTryTheNextAddress() throws DeliveryException {
         resolveTo(UNREACHABLE, PUBLIC);
 
-        post(HOST + ":8443");
+        post(server);
 
-        assertThat(dialled).containsExactly(UNREACHABLE + ":8443", PUBLIC + ":8443");
+        assertThat(dialled).containsExactly(UNREACHABLE + ":" + port, PUBLIC + ":" + port);
     }
 
     @Test
@@ -185,28 +178,28 @@ class DeliveryClientTest {
         ctx.allowsLocalhost = true;
         resolveTo("::1", "127.0.0.1");
 
-        new DeliveryClient(ctx, client::sendForStatus).post("http://localhost:" + plainPort + "/in", Map.of(), "{}");
+        new DeliveryClient(ctx, client).post("http://localhost:" + plainPort + "/in", Map.of(), "{}");
 
         assertThat(RECEIVED).containsExactly("/in");
     }
 
     @Test
     void shouldSendNothingToACertificateOfAnotherNameOrAuthority() {
-        assertThatThrownBy(() -> post("other.example.test")).hasMessageContaining("TLS handshake failed");
-        client = open(DeliveryClient.options(ctx));
-        assertThatThrownBy(() -> post(HOST)).hasMessageContaining("TLS handshake failed");
+        assertThatThrownBy(() -> post("other.example.test:" + port)).hasMessageContaining("TLS handshake failed");
+        client = DeliveryClient.transport(ctx, null);
+        assertThatThrownBy(() -> post(server)).hasMessageContaining("TLS handshake failed");
         assertThat(RECEIVED).isEmpty();
     }
 
     @Test
     void shouldFollowNoRedirect() {
-        assertThatThrownBy(() -> post(HOST + "/moved")).hasMessage("HTTP 307: redirects are not followed");
+        assertThatThrownBy(() -> post(server + "/moved")).hasMessage("HTTP 307: redirects are not followed");
         assertThat(RECEIVED).hasSize(1);
     }
 
     @Test
     void shouldHangUpOnAResponseThatIsTooLong() throws DeliveryException {
-        post(HOST + "/endless");
+        post(server + "/endless");
 
         await().until(() -> HUNG_UP.contains("/endless"));
     }
@@ -216,13 +209,14 @@ class DeliveryClientTest {
         ctx.timeout = Duration.ofSeconds(1);
 
         // On a busy machine, the timeout may expire during the handshake.
-        assertThatThrownBy(() -> post(HOST + "/unfinished")).hasMessageMatching("no (complete response|connection).*");
+        assertThatThrownBy(() -> post(server + "/unfinished"))
+                .hasMessageMatching("no (complete response|connection).*");
         await().until(() -> RECEIVED.isEmpty() || HUNG_UP.contains("/unfinished"));
     }
 
     @Test
     void shouldNotCountADroppedConnectionAsDelivered() {
-        assertThatThrownBy(() -> post(HOST + "/dropped")).hasMessageContaining("without a valid HTTP response");
+        assertThatThrownBy(() -> post(server + "/dropped")).hasMessageContaining("without a valid HTTP response");
     }
 
     @Test
@@ -243,17 +237,15 @@ class DeliveryClientTest {
         };
     }
 
-    private void post(final String address) throws DeliveryException {
-        new DeliveryClient(ctx, (options, body, timeout) -> {
-                    final SocketAddress server = (SocketAddress) options.getServer();
-                    dialled.add(server.host() + ":" + server.port());
-                    return server.host().equals(UNREACHABLE)
-                            ? Future.failedFuture(new NotSentException(new ConnectException()))
-                            : client.sendForStatus(
-                                    options.setServer(SocketAddress.inetSocketAddress(port, "127.0.0.1")),
-                                    body,
-                                    timeout);
+    private void post(final String target) throws DeliveryException {
+        new DeliveryClient(ctx, (request, address) -> {
+                    dialled.add(address.getHostAddress() + ":"
+                            + URI.create(request.url()).getPort());
+                    if (address.getHostAddress().equals(UNREACHABLE)) {
+                        throw new ConnectException();
+                    }
+                    return client.send(request, InetAddress.getByName("127.0.0.1"));
                 })
-                .post("https://" + address, Map.of("webhook-id", "evt_1"), "{}");
+                .post("https://" + target, Map.of("webhook-id", "evt_1"), "{}");
     }
 }

@@ -37,7 +37,7 @@ class GatewayClientTest {
                 InetAddress.getByAddress(host, new byte[] {127, 0, 0, 2})
             };
 
-            final boolean isLeased = new GatewayClient(ctx, vertx, () -> false)
+            final boolean isLeased = new GatewayClient(ctx, () -> false)
                     .report(JsonObject.of("webhook_id", 1, "lease", 1), new JsonObject());
 
             assertThat(isLeased).isTrue();

@@ -7,9 +7,8 @@ import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,8 +73,7 @@ final class PeerHealth {
     }
 
     private NodeHealth query(final MemberEndpoints member) {
-        final HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + member.status() + "/health"))
-                .build();
+        final HttpCall request = HttpCall.get("http://" + member.status() + "/health");
         try {
             return HealthJson.read(mapper.readTree(client.send(request).body()), NodeHealth.class);
         } catch (final IOException ex) {

@@ -2,11 +2,11 @@ package io.unidatum.exchange.decoin.gate;
 
 import io.unidatum.exchange.decoin.node.NodeResponses;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -45,9 +45,7 @@ final class GatedNode {
      * @throws IOException if it may have arrived.
      */
     GateResponse post(final PostedTransfer transfer) throws IOException {
-        return send(HttpRequest.newBuilder(URI.create(url + "/transaction"))
-                .header("Content-Type", JSON)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(transfer.body())));
+        return send(HttpCall.post(url + "/transaction", transfer.body()).header("Content-Type", JSON));
     }
 
     /** Whether the node has a transfer, pending or in a block. */
@@ -61,16 +59,14 @@ final class GatedNode {
     }
 
     GateResponse get(final String pathAndQuery) throws IOException {
-        return send(HttpRequest.newBuilder(URI.create(url + pathAndQuery)).GET());
+        return send(HttpCall.get(url + pathAndQuery));
     }
 
-    private GateResponse send(final HttpRequest.Builder request) throws IOException {
+    private GateResponse send(final HttpCall request) throws IOException {
         try {
-            final HttpResponse<byte[]> response = http.sendForBytes(request.build());
+            final HttpReply<byte[]> response = http.sendForBytes(request);
             return GateResponse.ofNode(
-                    response.statusCode(),
-                    response.headers().firstValue("Content-Type").orElse(JSON),
-                    response.body());
+                    response.statusCode(), response.header("Content-Type").orElse(JSON), response.body());
         } catch (final IOException ex) {
             isReachable = false;
             throw ex;

@@ -2,7 +2,7 @@ package io.unidatum.exchange.decoin.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.network.NodeException;
-import java.net.http.HttpResponse;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -64,11 +64,11 @@ record BlockReads(NodeReads reads) {
                         : reads.get("/status").thenApply(status -> NodeResponses.blockCount(status) > height));
     }
 
-    private CompletableFuture<HttpResponse<String>> get(final long height) {
+    private CompletableFuture<HttpReply<String>> get(final long height) {
         return reads.get("/block/" + height);
     }
 
-    private static boolean isFound(final HttpResponse<String> response) {
+    private static boolean isFound(final HttpReply<String> response) {
         return response.statusCode() == OK;
     }
 }

@@ -3,19 +3,16 @@ package io.unidatum.exchange.decoin.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.unidatum.exchange.network.NodeException;
-import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * An asynchronous HTTP client for a DeCoin node. Every future completes within a bounded time: a request's timeout,
@@ -23,7 +20,6 @@ import java.util.concurrent.Executors;
  * caller decides that, after a lookup by id. Reads fail with a {@link NodeException}. Thread safe.
  */
 public final class DecoinNodeClient implements AutoCloseable {
-    private static final int THREADS = 2;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final long GRACE_MS = 1_000;
@@ -35,7 +31,6 @@ public final class DecoinNodeClient implements AutoCloseable {
     private final Duration timeout;
     private final Runnable onResponse;
     private final GateAccess gate;
-    private final ExecutorService executor;
     private final BoundedHttpClient http;
     private final NodeReads reads;
     private final BlockReads blocks;
@@ -68,10 +63,7 @@ public final class DecoinNodeClient implements AutoCloseable {
         final String text = url.toString();
         this.url = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.timeout = timeout;
-        executor = Executors.newFixedThreadPool(THREADS, Daemons.named("decoin-client"));
-        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(timeout, MAX_RESPONSE_BYTES);
-        limits.executor = executor;
-        http = new BoundedHttpClient(limits);
+        http = new BoundedHttpClient(timeout, MAX_RESPONSE_BYTES);
         reads = new NodeReads(http, this.url);
         blocks = new BlockReads(reads);
     }
@@ -90,7 +82,7 @@ public final class DecoinNodeClient implements AutoCloseable {
 
     /** Posts a transfer directly to the node, once. The future always completes normally. */
     public CompletableFuture<PostOutcome> post(final String body) {
-        return post(HttpRequest.newBuilder(URI.create(url + "/transaction")), body, timeout);
+        return post(HttpCall.postJson(url + "/transaction", body));
     }
 
     /**
@@ -101,7 +93,9 @@ public final class DecoinNodeClient implements AutoCloseable {
     public CompletableFuture<PostOutcome> post(final String body, final String id) {
         return gate == null
                 ? post(body)
-                : post(atGate("/transaction").header(GateAccess.TRANSFER, id), body, timeout.plusMillis(GRACE_MS));
+                : post(authorized(HttpCall.postJson(gate.url() + "/transaction", body))
+                        .header(GateAccess.TRANSFER, id)
+                        .timeout(timeout.plusMillis(GRACE_MS)));
     }
 
     /**
@@ -115,13 +109,11 @@ public final class DecoinNodeClient implements AutoCloseable {
         if (gate == null) {
             return CompletableFuture.completedFuture("");
         }
-        final HttpRequest request = atGate(GateAccess.ANNOUNCE)
-                .timeout(timeout.multipliedBy(2))
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
+        final HttpCall request = authorized(HttpCall.post(gate.url() + GateAccess.ANNOUNCE, new byte[0]))
+                .timeout(timeout.multipliedBy(2));
         return announced(http.sendAsync(request).handle((response, failure) -> {
             if (failure != null) {
-                return "the gate does not answer (" + NodeResponses.shortened(String.valueOf(failure.getCause())) + ")";
+                return "the gate does not answer (" + NodeResponses.shortened(failure.toString()) + ")";
             }
             noteToken(response);
             return response.statusCode() == OK
@@ -141,14 +133,13 @@ public final class DecoinNodeClient implements AutoCloseable {
         return greatestToken;
     }
 
-    private HttpRequest.Builder atGate(final String path) {
-        final HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(gate.url() + path)).header(GateAccess.TOKEN, Long.toString(token));
+    private HttpCall authorized(final HttpCall request) {
+        request.header(GateAccess.TOKEN, Long.toString(token));
         return gate.secret().isEmpty() ? request : request.header("Authorization", "Bearer " + gate.secret());
     }
 
-    private void noteToken(final HttpResponse<String> response) {
-        response.headers().firstValue(GateAccess.GREATEST).map(Long::parseLong).ifPresent(greatest -> {
+    private void noteToken(final HttpReply<String> response) {
+        response.header(GateAccess.GREATEST).map(Long::parseLong).ifPresent(greatest -> {
             if (greatest > greatestToken) {
                 greatestToken = greatest;
             }
@@ -156,7 +147,7 @@ public final class DecoinNodeClient implements AutoCloseable {
     }
 
     /** Maps a response generated by the gate, which must not be mistaken for a rejection by the node. */
-    private PostOutcome ofGate(final String code, final HttpResponse<String> response) {
+    private PostOutcome ofGate(final String code, final HttpReply<String> response) {
         noteToken(response);
         boolean maybePosted = true;
         try {
@@ -169,17 +160,12 @@ public final class DecoinNodeClient implements AutoCloseable {
                 "gate: " + NodeResponses.shortened(response.body()));
     }
 
-    private CompletableFuture<PostOutcome> post(
-            final HttpRequest.Builder to, final String body, final Duration atMost) {
-        final HttpRequest request = to.timeout(atMost)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build();
+    private CompletableFuture<PostOutcome> post(final HttpCall request) {
         return announced(http.sendAsync(request).handle((response, failure) -> {
             if (failure != null) {
                 return outcomeOf(failure, gate == null ? "" : "the gate at " + gate.url() + " does not answer: ");
             }
-            final Optional<String> code = response.headers().firstValue(GateAccess.CODE);
+            final Optional<String> code = response.header(GateAccess.CODE);
             if (code.isPresent()) {
                 return ofGate(code.get(), response);
             }
@@ -295,7 +281,7 @@ public final class DecoinNodeClient implements AutoCloseable {
 
     @Override
     public void close() {
-        executor.shutdownNow();
+        http.shutdown();
     }
 
     private <T> CompletableFuture<T> announced(final CompletableFuture<T> future) {
@@ -303,15 +289,14 @@ public final class DecoinNodeClient implements AutoCloseable {
         return future;
     }
 
-    private CompletableFuture<HttpResponse<String>> get(final String path) {
+    private CompletableFuture<HttpReply<String>> get(final String path) {
         return reads.get(path);
     }
 
     private static PostOutcome outcomeOf(final Throwable failure, final String whose) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        final boolean connected = !(cause instanceof ConnectException);
+        final boolean connected = !(failure instanceof ConnectException);
         return new PostOutcome(
                 connected ? PostOutcome.Kind.IN_DOUBT : PostOutcome.Kind.NOT_SENT,
-                whose + NodeResponses.shortened(String.valueOf(cause)));
+                whose + NodeResponses.shortened(failure.toString()));
     }
 }

@@ -4,10 +4,9 @@ import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
 import io.unidatum.exchange.network.Retries;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import io.unidatum.exchange.runtime.http.ResponseTooLargeException;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -24,19 +23,19 @@ record NodeReads(BoundedHttpClient http, String url) {
     private static final String CONTROL = "/block/0";
 
     /** Returns a response with the status 200 or 404, or fails with a {@link NodeException}. */
-    CompletableFuture<HttpResponse<String>> get(final String path) {
+    CompletableFuture<HttpReply<String>> get(final String path) {
         return attempt(path, new Retries());
     }
 
-    private CompletableFuture<HttpResponse<String>> attempt(final String path, final Retries retries) {
+    private CompletableFuture<HttpReply<String>> attempt(final String path, final Retries retries) {
         return send(path)
                 .handle((response, failure) ->
                         failure == null ? onResponse(path, retries, response) : onFailure(path, retries, failure))
                 .thenCompose(Function.identity());
     }
 
-    private CompletableFuture<HttpResponse<String>> onResponse(
-            final String path, final Retries retries, final HttpResponse<String> response) {
+    private CompletableFuture<HttpReply<String>> onResponse(
+            final String path, final Retries retries, final HttpReply<String> response) {
         if (isAnswer(response)) {
             return CompletableFuture.completedFuture(response);
         }
@@ -53,7 +52,7 @@ record NodeReads(BoundedHttpClient http, String url) {
      * The node reports an item that it cannot render, such as a negative balance, like any other failure. The item is
      * to blame only if the node serves the control, and then still fails on the item.
      */
-    private CompletableFuture<HttpResponse<String>> isolate(final String path, final HttpResponse<String> failed) {
+    private CompletableFuture<HttpReply<String>> isolate(final String path, final HttpReply<String> failed) {
         return get(CONTROL).thenCompose(control -> send(path)).handle((last, failure) -> {
             if (failure == null && isAnswer(last)) {
                 return last;
@@ -65,9 +64,8 @@ record NodeReads(BoundedHttpClient http, String url) {
         });
     }
 
-    private CompletableFuture<HttpResponse<String>> onFailure(
-            final String path, final Retries retries, final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    private CompletableFuture<HttpReply<String>> onFailure(
+            final String path, final Retries retries, final Throwable cause) {
         final String message = NodeResponses.shortened(String.valueOf(cause));
         if (cause instanceof HttpTimeoutException) {
             return CompletableFuture.failedFuture(new NodeException(message, Kind.TIMEOUT));
@@ -81,22 +79,22 @@ record NodeReads(BoundedHttpClient http, String url) {
                 : CompletableFuture.failedFuture(new NodeException(message, cause));
     }
 
-    private CompletableFuture<HttpResponse<String>> attemptAfter(
+    private CompletableFuture<HttpReply<String>> attemptAfter(
             final long pauseMs, final String path, final Retries retries) {
         return new CompletableFuture<Retries>()
                 .completeOnTimeout(retries, pauseMs, TimeUnit.MILLISECONDS)
                 .thenCompose(same -> attempt(path, same));
     }
 
-    private CompletableFuture<HttpResponse<String>> send(final String path) {
-        return http.sendAsync(HttpRequest.newBuilder(URI.create(url + path)).build());
+    private CompletableFuture<HttpReply<String>> send(final String path) {
+        return http.sendAsync(HttpCall.get(url + path));
     }
 
-    private static boolean isAnswer(final HttpResponse<String> response) {
+    private static boolean isAnswer(final HttpReply<String> response) {
         return response.statusCode() == OK || NodeResponses.isNotFound(response.statusCode(), response.body());
     }
 
-    private static String describe(final HttpResponse<String> response) {
+    private static String describe(final HttpReply<String> response) {
         return NodeResponses.describe(response, NodeResponses.shortened(response.body()));
     }
 }

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.network.NodeException;
 import io.unidatum.exchange.network.NodeException.Kind;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ public final class NodeResponses {
     }
 
     /** Parses a response of {@link NodeReads}, whose only other status is a definite 404. */
-    static JsonNode json(final HttpResponse<String> response) {
+    static JsonNode json(final HttpReply<String> response) {
         if (response.statusCode() != OK) {
             throw new CompletionException(NodeException.definite(describe(response, shortened(response.body()))));
         }
@@ -147,7 +147,7 @@ public final class NodeResponses {
     }
 
     /** Parses the node's status, whose {@code chain_height} is one more than the height of its last block. */
-    static long blockCount(final HttpResponse<String> response) {
+    static long blockCount(final HttpReply<String> response) {
         final JsonNode count = json(response).path("chain_height");
         if (!count.isIntegralNumber()) {
             throw failure(response, "without chain_height");
@@ -156,7 +156,7 @@ public final class NodeResponses {
     }
 
     /** The node writes balances as floats. */
-    static long balance(final HttpResponse<String> response) {
+    static long balance(final HttpReply<String> response) {
         final JsonNode balance = json(response).path("balance");
         if (!balance.isNumber()) {
             throw failure(response, "without balance");
@@ -173,11 +173,11 @@ public final class NodeResponses {
         return number.decimalValue().min(MAX_AMOUNT).longValue();
     }
 
-    static String describe(final HttpResponse<String> response, final String what) {
-        return response.uri().getPath() + " answered " + response.statusCode() + " " + what;
+    static String describe(final HttpReply<String> response, final String what) {
+        return response.path() + " answered " + response.statusCode() + " " + what;
     }
 
-    private static CompletionException failure(final HttpResponse<String> response, final String what) {
+    private static CompletionException failure(final HttpReply<String> response, final String what) {
         return new CompletionException(new NodeException(describe(response, what), Kind.MALFORMED));
     }
 

@@ -12,14 +12,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.unidatum.exchange.network.NodeException.Kind;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import io.unidatum.exchange.runtime.http.ResponseTooLargeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,15 +94,7 @@ final class RpcTransport {
                 throw rateLimited();
             }
             TimeUnit.NANOSECONDS.sleep(budget.reserve(calls.size()));
-            final HttpResponse<InputStream> response = HTTP.stream(request(calls), maxBytes);
-            try (InputStream body = response.body()) {
-                return read(
-                        reader,
-                        calls,
-                        response.statusCode(),
-                        response.headers().firstValue("Retry-After").orElse(""),
-                        body);
-            }
+            return HTTP.stream(request(calls), maxBytes, response -> read(reader, calls, response));
         } catch (final NodeException ex) {
             throw ex;
         } catch (final HttpTimeoutException ex) {
@@ -117,7 +109,7 @@ final class RpcTransport {
         }
     }
 
-    private HttpRequest request(final List<RpcCall> calls) throws NodeException {
+    private HttpCall request(final List<RpcCall> calls) throws NodeException {
         final ArrayNode batch = MAPPER.createArrayNode();
         for (final RpcCall call : calls) {
             batch.addObject()
@@ -127,21 +119,16 @@ final class RpcTransport {
                     .set("params", MAPPER.valueToTree(call.parameters()));
         }
         final JsonNode body = calls.size() == 1 ? batch.get(0) : batch;
-        final HttpRequest.Builder post = HttpRequest.newBuilder(url)
-                .timeout(timeout)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+        final HttpCall post = HttpCall.postJson(url.toString(), body.toString()).timeout(timeout);
         NodeCredentials.header(url).ifPresent(value -> post.header("Authorization", value));
-        return post.build();
+        return post;
     }
 
     private <T> List<RpcReply<T>> read(
-            final JsonRpc.ResultReader<T> reader,
-            final List<RpcCall> calls,
-            final int status,
-            final String retryAfter,
-            final InputStream body)
+            final JsonRpc.ResultReader<T> reader, final List<RpcCall> calls, final HttpReply<InputStream> response)
             throws IOException {
+        final int status = response.statusCode();
+        final String retryAfter = response.header("Retry-After").orElse("");
         final String responses = "answers " + calls.get(0).method() + " with HTTP " + status;
         if (status == TOO_MANY_REQUESTS) {
             throw backOff(retryAfter);
@@ -151,7 +138,7 @@ final class RpcTransport {
         }
         final Kind unexpected = withoutReply(status);
         final Map<Integer, Envelope<T>> envelopes;
-        try (JsonParser parser = MAPPER.createParser(body)) {
+        try (JsonParser parser = MAPPER.createParser(response.body())) {
             envelopes = envelopes(parser, reader, calls.size());
         } catch (final NodeException ex) {
             throw failure(responses + ", but " + ex.getMessage(), ex.kind());

@@ -6,11 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 
 /** A blocking client, with a timeout, for the {@link StatusServer} of another process. Thread safe. */
@@ -48,7 +47,7 @@ public final class JsonClient {
      * @throws IOException if the request fails or returns an error; the message names the endpoint and the cause.
      */
     public JsonNode get(final String endpoint, final String path) throws IOException {
-        return send(endpoint, request(endpoint, path), timeout);
+        return send(endpoint, HttpCall.get("http://" + endpoint + path).timeout(timeout));
     }
 
     /**
@@ -85,21 +84,15 @@ public final class JsonClient {
             throws IOException {
         return send(
                 endpoint,
-                request(endpoint, path)
+                HttpCall.post("http://" + endpoint + path, body)
                         .header("Authorization", "Bearer " + secret)
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body)),
-                timeout.plusMillis(body.length / MIN_BYTES_PER_MS));
+                        .timeout(timeout.plusMillis(body.length / MIN_BYTES_PER_MS)));
     }
 
-    private HttpRequest.Builder request(final String endpoint, final String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + endpoint + path));
-    }
-
-    private JsonNode send(final String endpoint, final HttpRequest.Builder request, final Duration callTimeout)
-            throws IOException {
-        final HttpResponse<String> response;
+    private JsonNode send(final String endpoint, final HttpCall request) throws IOException {
+        final HttpReply<String> response;
         try {
-            response = http.send(request.timeout(callTimeout).build());
+            response = http.send(request);
         } catch (final IOException ex) {
             throw new IOException(endpoint + " does not answer (" + ex + ")", ex);
         }

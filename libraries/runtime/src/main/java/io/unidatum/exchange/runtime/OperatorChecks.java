@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
 import io.unidatum.exchange.runtime.settings.Secret;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -89,16 +89,13 @@ public final class OperatorChecks {
                 });
     }
 
-    private HttpRequest request(final Map<String, ?> facts) {
+    private HttpCall request(final Map<String, ?> facts) {
         try {
             final String body = MAPPER.writeValueAsString(facts);
             final String timestamp = Long.toString(System.currentTimeMillis());
-            return HttpRequest.newBuilder(url)
-                    .header("Content-Type", "application/json")
+            return HttpCall.postJson(url.toString(), body)
                     .header("X-Timestamp", timestamp)
-                    .header("X-Signature", Hmac.sign(secret, timestamp + "\n" + body))
-                    .POST(HttpRequest.BodyPublishers.ofString(body))
-                    .build();
+                    .header("X-Signature", Hmac.sign(secret, timestamp + "\n" + body));
         } catch (final JsonProcessingException ex) {
             throw new IllegalStateException(ex);
         }

@@ -45,7 +45,7 @@ public final class HealthPolling implements AutoCloseable {
             final HealthMonitor.Sources sources,
             final boolean developmentMode,
             final String version) {
-        final HttpHealthChecks http = new HttpHealthChecks(vertx);
+        final HttpHealthChecks http = new HttpHealthChecks();
         final List<Probe<NodeHealth>> nodes = members.stream()
                 .map(member -> new Probe<>(
                         "node-" + member.memberId(), () -> http.node("http://" + member.status() + "/health")))

@@ -6,12 +6,10 @@ import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.health.NodeHealth;
-import io.unidatum.exchange.runtime.http.BoundedVertxClient;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.PoolOptions;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -19,20 +17,18 @@ import java.util.stream.Stream;
 
 /** Probes components over HTTP. Thread safe. */
 final class HttpHealthChecks {
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
 
     /** Longer than the timeout of a {@link Probe}, so that the probe decides how a timeout is counted. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final BoundedVertxClient client;
+    private final BoundedHttpClient client;
 
-    HttpHealthChecks(final Vertx vertx) {
-        client = new BoundedVertxClient(
-                vertx,
-                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
-                new PoolOptions(),
-                MAX_RESPONSE_BYTES);
+    HttpHealthChecks() {
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(TIMEOUT, MAX_RESPONSE_BYTES);
+        limits.connectTimeout = CONNECT_TIMEOUT;
+        client = new BoundedHttpClient(limits);
     }
 
     CompletionStage<ProbeResult<NodeHealth>> node(final String url) {
@@ -55,7 +51,8 @@ final class HttpHealthChecks {
      */
     private <T> CompletionStage<ProbeResult<T>> check(
             final String url, final Function<JsonNode, T> reader, final Function<T, String> otherProblem) {
-        return get(url).map(body -> parse(body, reader, otherProblem)).toCompletionStage();
+        return client.sendAsync(HttpCall.get(url))
+                .thenApply(response -> parse(response.body().getBytes(StandardCharsets.UTF_8), reader, otherProblem));
     }
 
     private static <T> ProbeResult<T> parse(
@@ -76,9 +73,5 @@ final class HttpHealthChecks {
                 .findFirst()
                 .orElse("");
         return new ProbeResult<>(status, health, status == HealthStatus.UP ? "" : problem);
-    }
-
-    private Future<byte[]> get(final String url) {
-        return client.get(url, TIMEOUT).map(response -> response.body().getBytes());
     }
 }

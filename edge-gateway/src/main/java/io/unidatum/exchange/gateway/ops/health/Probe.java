@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.ops.health;
 
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -62,7 +63,8 @@ final class Probe<T> {
         } else {
             final Throwable cause = rootCause(failure);
             consecutiveFailures++;
-            if (consecutiveFailures > 1 || cause instanceof ConnectException) {
+            if (consecutiveFailures > 1
+                    || cause instanceof ConnectException && !(cause.getCause() instanceof UnknownHostException)) {
                 update(ProbeResult.down(
                         cause instanceof TimeoutException
                                 ? "no answer within " + TIMEOUT_MS + " ms"

@@ -5,12 +5,12 @@ import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.runtime.http.BoundedVertxClient;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ public final class LedgerClient {
     /** The adapter's error code for a sequence that it has not reached. */
     private static final String NOT_YET = "NOT_YET";
 
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final int RETRY_AFTER_SECONDS = 2;
     private static final int CONNECTIONS = 8;
@@ -38,9 +38,11 @@ public final class LedgerClient {
     private static final long POLL_MS = 50;
 
     private final Vertx vertx;
-    private final BoundedVertxClient client;
+
+    /** One for each instance, so that a stalled one cannot take the connections of the others. */
+    private final List<BoundedHttpClient> clients;
+
     private final List<String> baseUrls;
-    private final Duration timeout;
     private volatile int preferred;
 
     /**
@@ -54,12 +56,12 @@ public final class LedgerClient {
         this.baseUrls = statusUrls.stream()
                 .map(url -> url.endsWith(HEALTH) ? url.substring(0, url.length() - HEALTH.length()) : url)
                 .toList();
-        this.timeout = timeout;
-        this.client = new BoundedVertxClient(
-                vertx,
-                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
-                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING),
-                MAX_RESPONSE_BYTES);
+        final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(timeout, MAX_RESPONSE_BYTES);
+        limits.connectTimeout = CONNECT_TIMEOUT;
+        limits.maxConnections = CONNECTIONS;
+        limits.maxWaiting = WAITING;
+        clients =
+                baseUrls.stream().map(instance -> new BoundedHttpClient(limits)).toList();
     }
 
     /**
@@ -92,8 +94,9 @@ public final class LedgerClient {
     }
 
     private CompletableFuture<ObjectNode> call(final int instance, final String path) {
-        return client.get(baseUrls.get(instance) + path, timeout)
-                .map(response -> read(response.status(), response.body()))
+        final HttpCall request = HttpCall.get(baseUrls.get(instance) + path);
+        return Future.fromCompletionStage(clients.get(instance).sendAsync(request), vertx.getOrCreateContext())
+                .map(response -> read(response.statusCode(), response.body()))
                 .toCompletionStage()
                 .toCompletableFuture()
                 .exceptionally(failure -> {
@@ -139,10 +142,10 @@ public final class LedgerClient {
         });
     }
 
-    private static ObjectNode read(final int status, final Buffer body) {
+    private static ObjectNode read(final int status, final String body) {
         final ObjectNode json;
         try {
-            json = Json.parseTrusted(body.getBytes());
+            json = Json.parseTrusted(body.getBytes(StandardCharsets.UTF_8));
         } catch (final IOException ex) {
             throw unavailable("the ledger adapter's response cannot be read");
         }

@@ -4,16 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.runtime.http.BoundedVertxClient;
-import io.unidatum.exchange.runtime.http.NotSentException;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.PoolOptions;
-import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,14 +27,17 @@ import org.slf4j.LoggerFactory;
 public final class AccountsClient {
     private static final Logger LOGGER = LoggerFactory.getLogger(AccountsClient.class);
     private static final String PATH = "/internal/people";
-    private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final int CONNECTIONS = 8;
     private static final int WAITING = 64;
     /** The request timeout, which allows time for password hashing and a leader election. */
     private static final long TIMEOUT_MS = 12_000;
 
-    private final BoundedVertxClient client;
+    /** One for each instance, so that a stalled one cannot take the connections of the others. */
+    private final List<BoundedHttpClient> clients;
+
+    private final Vertx vertx;
     private final List<String> addresses;
     private final IntPredicate isUp;
     private final BooleanSupplier isHistoryLost;
@@ -52,14 +52,18 @@ public final class AccountsClient {
             final List<String> addresses,
             final IntPredicate isUp,
             final BooleanSupplier isHistoryLost) {
+        this.vertx = vertx;
         this.isUp = isUp;
         this.isHistoryLost = isHistoryLost;
         this.addresses = List.copyOf(addresses);
-        client = new BoundedVertxClient(
-                vertx,
-                new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS),
-                new PoolOptions().setHttp1MaxSize(CONNECTIONS).setMaxWaitQueueSize(WAITING),
-                MAX_RESPONSE_BYTES);
+        final BoundedHttpClient.Context limits =
+                new BoundedHttpClient.Context(Duration.ofMillis(TIMEOUT_MS), MAX_RESPONSE_BYTES);
+        limits.connectTimeout = CONNECT_TIMEOUT;
+        limits.maxConnections = CONNECTIONS;
+        limits.maxWaiting = WAITING;
+        clients = addresses.stream()
+                .map(instance -> new BoundedHttpClient(limits))
+                .toList();
     }
 
     /** Whether the exchange has an accounts service. Without one, only the operator can open accounts. */
@@ -97,24 +101,23 @@ public final class AccountsClient {
 
     /** Fails over only if the request was not sent, because a sent request may have been executed. */
     private Future<ObjectNode> send(final String body, final int instance, final int left, final long deadlineNs) {
-        final RequestOptions request = new RequestOptions()
-                .setMethod(HttpMethod.POST)
-                .setAbsoluteURI("http://" + addresses.get(instance) + PATH);
+        final HttpCall request = HttpCall.postJson("http://" + addresses.get(instance) + PATH, body)
+                .timeout(Duration.ofNanos(deadlineNs - System.nanoTime()));
         final int next = (instance + 1) % addresses.size();
-        return client.send(request, body, Duration.ofNanos(deadlineNs - System.nanoTime()))
+        return Future.fromCompletionStage(clients.get(instance).sendAsync(request), vertx.getOrCreateContext())
                 .map(response -> read(response.body()))
                 // An instance that responds may still be cut off from PostgreSQL or from the cluster.
                 .onSuccess(envelope -> preferred = envelope.path("status").asInt() == 503 ? next : instance)
                 .onFailure(failure -> preferred = next)
                 .recover(
-                        failure -> left > 1 && failure instanceof NotSentException && System.nanoTime() - deadlineNs < 0
+                        failure -> left > 1 && failure instanceof ConnectException && System.nanoTime() - deadlineNs < 0
                                 ? send(body, next, left - 1, deadlineNs)
                                 : Future.failedFuture(failure));
     }
 
-    private static ObjectNode read(final Buffer body) {
+    private static ObjectNode read(final String body) {
         try {
-            return Json.parseTrusted(body.getBytes());
+            return Json.parseTrusted(body.getBytes(StandardCharsets.UTF_8));
         } catch (final IOException ex) {
             throw unavailable();
         }

@@ -8,13 +8,13 @@ import io.unidatum.exchange.runtime.health.HealthJson;
 import io.unidatum.exchange.runtime.health.HealthSummary;
 import io.unidatum.exchange.runtime.health.NodeHealth;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.HttpRequests;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -114,14 +114,9 @@ public final class Health {
     }
 
     private static CompletableFuture<Response> ofAsync(final BoundedHttpClient client, final String endpoint) {
-        try {
-            return client.sendAsync(
-                            HttpRequests.to("http://" + endpoint + "/health").build())
-                    .thenApply(Health::parse)
-                    .exceptionally(failure -> NO_RESPONSE);
-        } catch (final IOException ex) {
-            return CompletableFuture.completedFuture(NO_RESPONSE);
-        }
+        return client.sendAsync(HttpCall.get("http://" + endpoint + "/health"))
+                .thenApply(Health::parse)
+                .exceptionally(failure -> NO_RESPONSE);
     }
 
     /** Whether the host refuses connections to a host:port, which unlike silence shows that no process runs there. */
@@ -149,7 +144,7 @@ public final class Health {
 
     private static Response get(final BoundedHttpClient client, final String url) {
         try {
-            return parse(client.send(HttpRequests.to(url).build()));
+            return parse(client.send(HttpCall.get(url)));
         } catch (final IOException ex) {
             return NO_RESPONSE;
         }
@@ -158,15 +153,14 @@ public final class Health {
     /** Fetches {@code /metrics} from a host:port in the Prometheus text format. Returns an empty string on failure. */
     public static String metrics(final String endpoint) {
         try {
-            final HttpResponse<String> response =
-                    HTTP.send(HttpRequests.to("http://" + endpoint + "/metrics").build());
+            final HttpReply<String> response = HTTP.send(HttpCall.get("http://" + endpoint + "/metrics"));
             return response.statusCode() == HttpURLConnection.HTTP_OK ? response.body() : "";
         } catch (final IOException ex) {
             return "";
         }
     }
 
-    private static Response parse(final HttpResponse<String> response) {
+    private static Response parse(final HttpReply<String> response) {
         try {
             return new Response(response.statusCode(), MAPPER.readTree(response.body()));
         } catch (final IOException ex) {

@@ -4,80 +4,96 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
-import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import okhttp3.Call;
+import okhttp3.ConnectionPool;
+import okhttp3.ConnectionSpec;
+import okhttp3.Dispatcher;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
 
 /**
- * An HTTP/1.1 client with a deadline and a size limit for the whole response. The JDK's request timeout ends with the
- * headers (JDK-8208693), so a server that stops after them would block its caller for ever.
- *
- * <p>A request's own {@link HttpRequest#timeout() timeout} overrides the client's. Redirects are not followed. A call
- * that fails closes its connection, and reports one of these, or another {@link IOException}:
+ * An HTTP/1.1 client with a deadline and a size limit for the whole response. It sends a request at most once, follows
+ * no redirect, uses no proxy, and resolves the host for each call. A call that fails reports one of these, or another
+ * {@link IOException}:
  *
  * <ul>
- *   <li>{@link ConnectException}: there was no connection, so the server has not seen the request;
+ *   <li>{@link ConnectException}: the server has not seen the request, and never will;
  *   <li>{@link HttpTimeoutException}: the deadline has passed;
  *   <li>{@link ResponseTooLargeException}: the body exceeds the limit;
  *   <li>{@link InterruptedIOException}: the caller was interrupted, and its interrupt status is still set.
  * </ul>
  *
- * <p>Thread safe. The JDK completes calls on the common fork-join pool, so other code must not block that pool.
+ * <p>Thread safe. Each call in flight takes a daemon thread, so that even a hanging name lookup holds up no caller.
  */
 public final class BoundedHttpClient {
     /** The timeout of a {@linkplain #patient patient} client. */
     public static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration PATIENT_CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final int MAX_IDLE_CONNECTIONS = 64;
 
     private final Context context;
-    private final HttpClient http;
-    private final Map<String, CallQueue> queues = new ConcurrentHashMap<>();
+    private final Dispatcher dispatcher = new Dispatcher(Executors.newCachedThreadPool(BoundedHttpClient::daemon));
+
+    /** By whether they use TLS. Loading the trusted certificates would slow down every short command. */
+    private final Map<Boolean, OkHttpClient> clients = new ConcurrentHashMap<>();
 
     /** The settings of a client. They must not be changed once it has been constructed. */
     public static final class Context {
-        /**
-         * The connect timeout. It is shorter than the overall timeout, so that a failure to connect is reported as
-         * such, and not as a request that may have reached the server.
-         */
+        /** It is shorter than the overall timeout, so that an unreachable host leaves time for another. */
         public Duration connectTimeout;
 
-        /** The maximum number of concurrent calls to each server. A streamed call counts until its headers arrive. */
+        /** The maximum number of concurrent calls, to all servers together. */
         public int maxConnections = 1_024;
 
-        /** The maximum number of further calls that wait for each server. Waiting counts towards the deadline. */
+        /** The maximum number of further calls that wait. Waiting counts towards the deadline. */
         public int maxWaiting = 16_384;
 
-        /** The executor for the JDK client; null creates threads on demand. */
-        public Executor executor;
+        /** How long an idle connection is kept. A server that closes it first may do so during a request. */
+        public Duration keepAlive = Duration.ofSeconds(20);
+
+        /** The certificates to trust instead of the JDK's authorities, or null. */
+        public List<? extends Certificate> trusted;
+
+        Resolver resolver = InetAddress::getByName;
 
         private final Duration timeout;
         private final long maxBytes;
 
-        /**
-         * Creates settings with a timeout, measured from the call to the last byte of the response, and a maximum body
-         * size.
-         */
+        /** Takes a timeout, measured from the call to the last byte of the response, and a maximum body size. */
         public Context(final Duration timeout, final long maxBytes) {
             this.timeout = timeout;
             this.maxBytes = maxBytes;
             connectTimeout = timeout.minus(timeout.dividedBy(4));
         }
+    }
+
+    /** Reads a body as it arrives, on the call's thread. Reading it to its end lets the connection be reused. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        T read(HttpReply<InputStream> reply) throws IOException;
+    }
+
+    @FunctionalInterface
+    interface Resolver {
+        InetAddress resolve(String host) throws UnknownHostException;
     }
 
     public BoundedHttpClient(final Duration timeout, final long maxBytes) {
@@ -86,15 +102,8 @@ public final class BoundedHttpClient {
 
     public BoundedHttpClient(final Context context) {
         this.context = context;
-        final HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(context.connectTimeout);
-
-        if (context.executor != null) {
-            builder.executor(context.executor);
-        }
-        http = builder.build();
+        dispatcher.setMaxRequests(context.maxConnections);
+        dispatcher.setMaxRequestsPerHost(context.maxConnections);
     }
 
     /**
@@ -109,102 +118,106 @@ public final class BoundedHttpClient {
 
     /** Whether a call failed because nothing listens at the address or there is no such host, and not by a timeout. */
     public static boolean isRefusal(final Throwable failure) {
-        return failure instanceof ConnectException && !(failure.getCause() instanceof HttpConnectTimeoutException);
+        return failure instanceof ConnectException
+                && (failure.getCause() instanceof SocketException
+                        || failure.getCause() instanceof UnknownHostException);
     }
 
-    /** Waits for a complete response, whatever its status, and decodes it as text. */
-    public HttpResponse<String> send(final HttpRequest request) throws IOException {
+    /** Waits for a complete response, and decodes it as UTF-8. */
+    public HttpReply<String> send(final HttpCall request) throws IOException {
         return await(sendAsync(request));
     }
 
-    /** Waits for a complete response, whatever its status. */
-    public HttpResponse<byte[]> sendForBytes(final HttpRequest request) throws IOException {
-        return await(call(request, BodyHandlers.ofByteArray(), context.maxBytes));
+    /** Waits for a complete response. */
+    public HttpReply<byte[]> sendForBytes(final HttpCall request) throws IOException {
+        return stream(
+                request, context.maxBytes, reply -> reply.withBody(reply.body().readAllBytes()));
     }
 
-    /** Sends a request without blocking. The future completes by the deadline; its dependent stages must not block. */
-    public CompletableFuture<HttpResponse<String>> sendAsync(final HttpRequest request) {
-        return call(request, BodyHandlers.ofString(), context.maxBytes);
+    /** Like {@link #send}, but does not block. The future's dependent stages must not block either. */
+    public CompletableFuture<HttpReply<String>> sendAsync(final HttpCall request) {
+        return call(
+                request,
+                context.maxBytes,
+                reply -> reply.withBody(new String(reply.body().readAllBytes(), StandardCharsets.UTF_8)));
     }
 
-    /**
-     * Waits for the headers, and receives the body only as fast as the caller reads it. Reads enforce the deadline and
-     * the size limit. The caller must close the body; reading it to its end first lets the connection be reused.
-     *
-     * @param maxBytes overrides the client's size limit.
-     */
-    public HttpResponse<InputStream> stream(final HttpRequest request, final long maxBytes) throws IOException {
-        final StreamedBody body = new StreamedBody(timeoutOf(request));
+    /** Waits for what a reader makes of the response, whose size limit is {@code maxBytes} instead of the client's. */
+    public <T> T stream(final HttpCall request, final long maxBytes, final Reader<T> reader) throws IOException {
+        return await(call(request, maxBytes, reader));
+    }
+
+    /** Fails the calls in flight and all later ones, and closes the connections. An idle client needs no shutdown. */
+    public void shutdown() {
+        dispatcher.executorService().shutdown();
+        dispatcher.cancelAll();
+        clients.values().forEach(client -> client.connectionPool().evictAll());
+    }
+
+    private <T> CompletableFuture<T> call(final HttpCall request, final long maxBytes, final Reader<T> reader) {
+        final CallInFlight state = new CallInFlight(request, context, maxBytes);
+        final CompletableFuture<T> outcome = new CompletableFuture<>();
+        final Call call;
         try {
-            return await(call(request, headers -> body, maxBytes));
-        } catch (final IOException ex) {
-            body.close();
-            throw ex;
+            final Request built = state.request();
+            call = clients.computeIfAbsent(built.isHttps(), this::create).newCall(built);
+        } catch (final ConnectException ex) {
+            return CompletableFuture.failedFuture(ex);
         }
-    }
-
-    /** Opens a WebSocket. The deadline applies to the handshake only. */
-    public WebSocket openWebSocket(final URI url, final WebSocket.Listener listener) throws IOException {
-        return await(http.newWebSocketBuilder()
-                .connectTimeout(context.timeout)
-                .buildAsync(url, listener)
-                .orTimeout(context.timeout.toNanos(), TimeUnit.NANOSECONDS));
-    }
-
-    private <T> CompletableFuture<HttpResponse<T>> call(
-            final HttpRequest request, final BodyHandler<T> handler, final long maxBytes) {
-        final Duration timeout = timeoutOf(request);
-        final BodyHandler<T> limited = headers -> new LimitedBody<>(handler.apply(headers), maxBytes);
-        final CompletableFuture<HttpResponse<T>> outcome = new CompletableFuture<>();
-        final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        queues.computeIfAbsent(
-                        request.uri().getAuthority(),
-                        server -> new CallQueue(context.maxConnections, context.maxWaiting))
-                .submit(() -> start(request, limited, outcome), outcome);
-        outcome.orTimeout(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-
-        final CompletableFuture<HttpResponse<T>> result = outcome.exceptionally(failure -> {
-            throw new CompletionException(
-                    failure instanceof TimeoutException ? timedOut(timeout) : asIoException(failure));
+        // OkHttp's own call timeout covers neither the queue nor a name lookup.
+        final Duration timeout = request.timeout().orElse(context.timeout);
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        outcome.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS).whenComplete((value, failure) -> {
+            if (failure == null) {
+                result.complete(value);
+                return;
+            }
+            final Throwable reported = state.giveUp(failure instanceof TimeoutException ? timedOut(timeout) : failure);
+            call.cancel();
+            result.completeExceptionally(reported);
         });
         // Propagate the caller's cancellation.
-        result.whenComplete((response, failure) -> outcome.cancel(true));
+        result.whenComplete((value, failure) -> outcome.cancel(true));
+        if (dispatcher.queuedCallsCount() >= context.maxWaiting) {
+            outcome.completeExceptionally(
+                    new IOException(context.maxWaiting + " requests are waiting for a connection"));
+        } else {
+            call.enqueue(state.callback(reader, outcome));
+        }
         return result;
     }
 
-    private <T> void start(
-            final HttpRequest request, final BodyHandler<T> handler, final CompletableFuture<HttpResponse<T>> outcome) {
-        if (outcome.isDone()) {
-            return;
+    private OkHttpClient create(final boolean isTls) {
+        final OkHttpClient.Builder builder = new OkHttpClient.Builder()
+                .dispatcher(dispatcher)
+                .connectionPool(
+                        new ConnectionPool(MAX_IDLE_CONNECTIONS, context.keepAlive.toMillis(), TimeUnit.MILLISECONDS))
+                .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
+                .protocols(List.of(Protocol.HTTP_1_1))
+                .proxy(Proxy.NO_PROXY)
+                .socketFactory(new LimitedSockets())
+                .followRedirects(false)
+                .retryOnConnectionFailure(false)
+                .fastFallback(false)
+                .readTimeout(Duration.ZERO)
+                .writeTimeout(Duration.ZERO)
+                .eventListenerFactory(CallInFlight::of)
+                .addInterceptor(chain -> CallInFlight.of(chain.call()).connect(chain))
+                .addNetworkInterceptor(chain -> CallInFlight.of(chain.call()).send(chain));
+        if (isTls) {
+            Tls.configure(builder, context.trusted);
         }
-        try {
-            final CompletableFuture<HttpResponse<T>> exchange = http.sendAsync(request, handler);
-            exchange.whenComplete((response, failure) -> {
-                if (failure == null) {
-                    outcome.complete(response);
-                } else {
-                    outcome.completeExceptionally(failure);
-                }
-            });
-            outcome.whenComplete((response, failure) -> {
-                if (failure != null) {
-                    exchange.cancel(true);
-                }
-            });
-        } catch (final RuntimeException ex) {
-            outcome.completeExceptionally(ex);
-        }
-    }
-
-    private Duration timeoutOf(final HttpRequest request) {
-        return request.timeout().orElse(context.timeout);
+        return builder.build();
     }
 
     private static <T> T await(final CompletableFuture<T> result) throws IOException {
         try {
             return result.get();
         } catch (final ExecutionException ex) {
-            throw asIoException(ex.getCause());
+            if (ex.getCause() instanceof RuntimeException ofReader) {
+                throw ofReader;
+            }
+            throw (IOException) ex.getCause();
         } catch (final InterruptedException ex) {
             result.cancel(true);
             Thread.currentThread().interrupt();
@@ -212,19 +225,13 @@ public final class BoundedHttpClient {
         }
     }
 
-    static HttpTimeoutException timedOut(final Duration timeout) {
+    private static HttpTimeoutException timedOut(final Duration timeout) {
         return new HttpTimeoutException("timed out: no complete response within " + timeout.toMillis() + " ms");
     }
 
-    static IOException asIoException(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof HttpConnectTimeoutException) {
-            return (IOException) new ConnectException(cause.getMessage()).initCause(cause);
-        }
-        if (cause instanceof ConnectException && cause.getMessage() == null) {
-            // The JDK omits the message, but operators need one in health reports.
-            return (IOException) new ConnectException("Connection refused, or host not found").initCause(cause);
-        }
-        return cause instanceof IOException io ? io : new IOException(cause);
+    private static Thread daemon(final Runnable task) {
+        final Thread thread = new Thread(task, "http-call");
+        thread.setDaemon(true);
+        return thread;
     }
 }

@@ -8,11 +8,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.testing.StallingServer;
 import io.unidatum.exchange.testing.StallingServer.Mode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Random;
@@ -34,8 +32,7 @@ class BoundedHttpClientTest {
     @EnumSource(names = {"SILENT", "HEADERS_ONLY", "DRIPS_HEADERS", "DRIPS_BODY"})
     void shouldGiveUpAtTheDeadlineAndCloseTheConnection(final Mode mode) throws IOException {
         try (StallingServer server = new StallingServer(mode)) {
-            final HttpRequest request =
-                    HttpRequest.newBuilder(server.url()).timeout(SHORT).build();
+            final HttpCall request = HttpCall.get(server.url().toString()).timeout(SHORT);
 
             // On a busy machine the deadline can pass while the client is still connecting.
             assertThatThrownBy(() -> client.send(request))
@@ -49,9 +46,19 @@ class BoundedHttpClientTest {
     }
 
     @Test
+    void shouldReportATimeoutOnceTheRequestHasBeenSent() throws IOException {
+        try (StallingServer server = new StallingServer(Mode.SILENT)) {
+            // On a busy machine the deadline can pass while the client is still connecting.
+            await().untilAsserted(() -> assertThatThrownBy(() ->
+                            client.send(HttpCall.get(server.url().toString()).timeout(SHORT)))
+                    .isInstanceOf(HttpTimeoutException.class));
+        }
+    }
+
+    @Test
     void shouldAbortAnEndlessBody() throws IOException {
         try (StallingServer server = new StallingServer(Mode.FLOODS)) {
-            final HttpRequest request = HttpRequest.newBuilder(server.url()).build();
+            final HttpCall request = HttpCall.get(server.url().toString());
 
             assertThatThrownBy(() -> client.send(request)).isInstanceOf(ResponseTooLargeException.class);
             assertThatThrownBy(() -> stream(request, LIMIT)).isInstanceOf(ResponseTooLargeException.class);
@@ -72,9 +79,8 @@ class BoundedHttpClientTest {
         });
         server.start();
         try {
-            final HttpRequest request = HttpRequests.to(
-                            "http://127.0.0.1:" + server.getAddress().getPort())
-                    .build();
+            final HttpCall request =
+                    HttpCall.get("http://127.0.0.1:" + server.getAddress().getPort());
 
             assertThat(client.sendForBytes(request).body()).isEqualTo(body);
             assertThat(stream(request, LIMIT)).isEqualTo(body);
@@ -86,14 +92,16 @@ class BoundedHttpClientTest {
 
     @Test
     void shouldLetAReaderBeInterrupted() throws IOException {
-        try (StallingServer server = new StallingServer(Mode.HEADERS_ONLY);
-                InputStream body = client.stream(
-                                HttpRequest.newBuilder(server.url()).build(), LIMIT)
-                        .body()) {
-            Thread.currentThread().interrupt();
+        try (StallingServer server = new StallingServer(Mode.HEADERS_ONLY)) {
+            final Thread caller = Thread.currentThread();
 
-            assertThatThrownBy(body::read).isInstanceOf(InterruptedIOException.class);
+            assertThatThrownBy(() -> client.stream(HttpCall.get(server.url().toString()), LIMIT, response -> {
+                        caller.interrupt();
+                        return response.body().read();
+                    }))
+                    .isInstanceOf(InterruptedIOException.class);
             assertThat(Thread.interrupted()).isTrue();
+            await().until(() -> server.openConnections() == 0);
         }
     }
 
@@ -101,16 +109,18 @@ class BoundedHttpClientTest {
     void shouldQueueCallsUpToALimit() throws IOException {
         final BoundedHttpClient.Context limits = new BoundedHttpClient.Context(NEVER, LIMIT);
         limits.maxConnections = 1;
-        limits.maxWaiting = 1;
+        limits.maxWaiting = 2;
         final BoundedHttpClient narrow = new BoundedHttpClient(limits);
         try (StallingServer server = new StallingServer(Mode.HEADERS_ONLY)) {
-            final HttpRequest request = HttpRequest.newBuilder(server.url()).build();
+            final HttpCall request = HttpCall.get(server.url().toString());
             final CompletableFuture<?> active = narrow.sendAsync(request);
-            final HttpRequest impatient =
-                    HttpRequest.newBuilder(server.url()).timeout(SHORT).build();
-            assertThatThrownBy(() -> narrow.send(impatient)).isInstanceOf(HttpTimeoutException.class);
+            final HttpCall impatient = HttpCall.get(server.url().toString()).timeout(SHORT);
+            assertThatThrownBy(() -> narrow.send(impatient))
+                    .isInstanceOf(ConnectException.class)
+                    .hasMessageContaining("timed out");
 
-            final CompletableFuture<?> waiting = await().until(() -> narrow.sendAsync(request), call -> !call.isDone());
+            // The expired call keeps its place until its turn comes, but is then not sent.
+            final CompletableFuture<?> waiting = narrow.sendAsync(request);
             assertThatThrownBy(() -> narrow.send(request)).isInstanceOf(ConnectException.class);
             await().until(() -> server.requests() == 1);
 
@@ -120,9 +130,7 @@ class BoundedHttpClientTest {
         }
     }
 
-    private byte[] stream(final HttpRequest request, final long maxBytes) throws IOException {
-        try (InputStream body = client.stream(request, maxBytes).body()) {
-            return body.readAllBytes();
-        }
+    private byte[] stream(final HttpCall request, final long maxBytes) throws IOException {
+        return client.stream(request, maxBytes, response -> response.body().readAllBytes());
     }
 }

@@ -16,16 +16,16 @@ import io.unidatum.exchange.runtime.StatusServer;
 import io.unidatum.exchange.runtime.Watchdog;
 import io.unidatum.exchange.runtime.health.ComponentHealth;
 import io.unidatum.exchange.runtime.health.NodeHealth;
+import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.io.PrintStream;
-import java.lang.reflect.Proxy;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.URI;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -77,42 +77,22 @@ public final class Surroundings {
     @Replaces(LeaderChange.class)
     public static void measure(final LeaderChange leaderChange, final Metrics metrics) {}
 
-    @Replaces(HttpClient.Builder.class)
-    public static HttpClient build(final HttpClient.Builder builder) {
-        return null;
-    }
-
-    @Replaces(HttpClient.class)
-    public static HttpResponse<?> send(
-            final HttpClient client, final HttpRequest request, final HttpResponse.BodyHandler<?> handler)
-            throws Exception {
+    @Replaces(BoundedHttpClient.class)
+    public static HttpReply<String> send(final BoundedHttpClient client, final HttpCall request) throws Exception {
+        final URI url = URI.create(request.url());
         final World world = World.get();
         world.scheduler.sleep(ROUND_TRIP_NS);
         final Host server = world.hosts.stream()
-                .filter(host -> host.statusPort == request.uri().getPort())
+                .filter(host -> host.statusPort == url.getPort())
                 .findFirst()
                 .orElseThrow(ConnectException::new);
         if (!areConnected(World.host(), server) || server.pausedUntilNs > world.scheduler.nowNs()) {
             world.scheduler.sleep(request.timeout().map(Duration::toNanos).orElse(TIMEOUT_NS));
             throw new HttpTimeoutException("request timed out");
         }
-        final String body = JSON.writeValueAsString(
-                server.pages.get(request.uri().getPath()).call());
-        return (HttpResponse<?>) Proxy.newProxyInstance(
-                Surroundings.class.getClassLoader(),
-                new Class<?>[] {HttpResponse.class},
-                (proxy, method, arguments) -> method.getName().equals("body") ? body : 200);
-    }
-
-    /** Completes synchronously, because all callers wait for the response immediately. */
-    @Replaces(HttpClient.class)
-    public static CompletableFuture<HttpResponse<?>> sendAsync(
-            final HttpClient client, final HttpRequest request, final HttpResponse.BodyHandler<?> handler) {
-        try {
-            return CompletableFuture.completedFuture(send(client, request, handler));
-        } catch (final Exception ex) {
-            return CompletableFuture.failedFuture(ex);
-        }
+        final String body =
+                JSON.writeValueAsString(server.pages.get(url.getPath()).call());
+        return new HttpReply<>(url.getPath(), 200, Map.of(), body);
     }
 
     @Replaces(PeerWatch.class)

@@ -1,11 +1,11 @@
 package io.unidatum.exchange.cli.operator.deploy;
 
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
+import io.unidatum.exchange.runtime.http.HttpCall;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -48,12 +48,16 @@ final class TrainingWorkload implements WebSocket.Listener {
             }
             Thread.sleep(RETRY_MS);
         }
-        final WebSocket socket = client.openWebSocket(URI.create("ws://" + rest + "/api/v1/websocket"), this);
+        final WebSocket socket = HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .connectTimeout(TIMEOUT)
+                .buildAsync(URI.create("ws://" + rest + "/api/v1/websocket"), this)
+                .join();
         socket.sendText(TRADES, true).join();
         socket.sendText(TRADES.replace("trades", "orderbook"), true).join();
         order(1002, "buy");
         for (final String path : new String[] {"orders", "account/balance", "market/DEC-USD/orderbook"}) {
-            send(HttpRequest.newBuilder().GET(), path, 1002);
+            send(HttpCall.get(url(path)), 1002);
         }
         // Wait for the welcome, the subscription messages and the trade. A timeout is harmless.
         messages.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -99,13 +103,15 @@ final class TrainingWorkload implements WebSocket.Listener {
     }
 
     private int order(final int account, final String side) throws IOException {
-        return send(HttpRequest.newBuilder().POST(BodyPublishers.ofString(ORDER.formatted(side))), "orders", account);
+        return send(HttpCall.postJson(url("orders"), ORDER.formatted(side)), account);
     }
 
-    private int send(final HttpRequest.Builder request, final String path, final int account) throws IOException {
-        return client.send(request.uri(URI.create("http://" + rest + "/api/v1/" + path))
-                        .header("X-Test-Account", Integer.toString(account))
-                        .build())
+    private int send(final HttpCall request, final int account) throws IOException {
+        return client.send(request.header("X-Test-Account", Integer.toString(account)))
                 .statusCode();
+    }
+
+    private String url(final String path) {
+        return "http://" + rest + "/api/v1/" + path;
     }
 }

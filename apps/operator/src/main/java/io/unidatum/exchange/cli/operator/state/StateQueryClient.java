@@ -7,10 +7,10 @@ import io.unidatum.exchange.protocol.StateExtract;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.http.BoundedHttpClient;
-import io.unidatum.exchange.runtime.http.HttpRequests;
+import io.unidatum.exchange.runtime.http.HttpCall;
+import io.unidatum.exchange.runtime.http.HttpReply;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class StateQueryClient {
      */
     Optional<StateExtract> query(final MemberEndpoints node, final StateQuery query, final long minSequence)
             throws IOException {
-        HttpResponse<byte[]> response = send(node, query, minSequence);
+        HttpReply<byte[]> response = send(node, query, minSequence);
         if (response.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
             final Optional<Ed25519Key> operator = key.get();
             if (operator.isEmpty()) {
@@ -63,7 +63,7 @@ final class StateQueryClient {
         };
     }
 
-    private HttpResponse<byte[]> send(final MemberEndpoints node, final StateQuery query, final long minSequence)
+    private HttpReply<byte[]> send(final MemberEndpoints node, final StateQuery query, final long minSequence)
             throws IOException {
         final StringBuilder url =
                 new StringBuilder("http://" + node.status() + StateQuery.PATH + "?min_sequence=" + minSequence);
@@ -71,7 +71,7 @@ final class StateQueryClient {
                 .forEach((name, value) ->
                         url.append('&').append(name).append('=').append(value));
         url.append(credentials.getOrDefault(node.memberId(), ""));
-        return HTTP.sendForBytes(HttpRequests.to(url.toString()).build());
+        return HTTP.sendForBytes(HttpCall.get(url.toString()));
     }
 
     private static String sign(final Ed25519Key operator, final String challenge) {
