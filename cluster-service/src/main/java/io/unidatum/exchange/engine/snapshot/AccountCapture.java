@@ -91,9 +91,7 @@ final class AccountCapture implements SnapshotCapture.Scan {
     }
 
     private void copyPositions(final int account) {
-        for (AccountPosition position = state.details.firstPosition(account);
-                position != null;
-                position = position.next()) {
+        for (AccountPosition position = state.positions.first(account); position != null; position = position.next()) {
             key.set(state.accounts.id(account), position.instrument.id);
             if (position.hasPositionOrLimits()) {
                 protections.position(position);

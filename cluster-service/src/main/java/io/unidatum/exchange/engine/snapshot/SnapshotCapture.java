@@ -106,8 +106,14 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
     }
 
     @Override
-    public void preserveDay(final WithdrawalDays.Key day) {
-        withdrawalDays.preserve(day);
+    public void preserve(final SnapshotBarrier.Item item) {
+        if (item instanceof Sender sender) {
+            preserveSender(sender);
+        } else if (item instanceof KeySpendingLimit limit) {
+            preserveLimit(limit);
+        } else {
+            withdrawalDays.preserve((WithdrawalDays.Key) item);
+        }
     }
 
     @Override
@@ -115,8 +121,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
         requests.preserve(slot);
     }
 
-    @Override
-    public void preserve(final KeySpendingLimit limit) {
+    private void preserveLimit(final KeySpendingLimit limit) {
         if (limit.snapshotNumber() != state.barrier.number()) {
             limit.snapshotNumber(state.barrier.number());
             key.set(limit.apiKeyId, limit.asset.id);
@@ -124,8 +129,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
         }
     }
 
-    @Override
-    public void preserve(final Sender sender) {
+    private void preserveSender(final Sender sender) {
         if (sender.snapshotNumber() != state.barrier.number()) {
             sender.snapshotNumber(state.barrier.number());
             senders.copy(output, sender, key);
@@ -139,7 +143,7 @@ public final class SnapshotCapture implements SnapshotBarrier.Capture {
 
     private void copySpendingLimits(final long id, final ApiKeys.ApiKey apiKey) {
         for (final KeySpendingLimit limit : state.spendingLimits.ofKey(id)) {
-            preserve(limit);
+            preserveLimit(limit);
         }
     }
 

@@ -121,9 +121,7 @@ public final class StateExtractor {
     }
 
     private void writePositions(final int account) {
-        for (AccountPosition position = state.details.firstPosition(account);
-                position != null;
-                position = position.next()) {
+        for (AccountPosition position = state.positions.first(account); position != null; position = position.next()) {
             if (position.hasPositionOrLimits()) {
                 protections.position(position);
             }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.engine.state;
 
 import io.unidatum.exchange.engine.base.FixedText;
+import io.unidatum.exchange.protocol.Position;
 import java.util.Arrays;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -70,12 +71,12 @@ public final class AccountDetails {
         obtain(account).limitedInstruments += change;
     }
 
-    /** The head of the unordered list of all its positions. */
-    public AccountPosition firstPosition(final int account) {
+    /** The head of the list that {@code AccountPositions} keeps. */
+    Position firstPosition(final int account) {
         return read(account).firstPosition;
     }
 
-    void firstPosition(final int account, final AccountPosition value) {
+    void firstPosition(final int account, final Position value) {
         obtain(account).firstPosition = value;
     }
 
@@ -186,7 +187,7 @@ public final class AccountDetails {
         FixedText name = FixedText.EMPTY;
         FirmVolume volume;
         RiskLimits limits;
-        AccountPosition firstPosition;
+        Position firstPosition;
         WatchedConnection firstConnection;
         DeadManTimer deadManTimer;
         Int2IntHashMap furtherBalances;

@@ -4,15 +4,32 @@ package io.unidatum.exchange.engine.state;
 public final class DeadManTimer implements Timed {
     public final int account;
 
-    long timeoutNs;
-    boolean coversFirm;
-
     private final long accountId;
+    private long timeoutNs;
+    private boolean coversFirm;
     private int heapIndex = NOT_TIMED;
 
     DeadManTimer(final int account, final long accountId) {
         this.account = account;
         this.accountId = accountId;
+    }
+
+    long timeoutNs() {
+        return timeoutNs;
+    }
+
+    boolean coversFirm() {
+        return coversFirm;
+    }
+
+    void set(final long newTimeoutNs, final boolean isForFirm) {
+        timeoutNs = newTimeoutNs;
+        coversFirm = isForFirm;
+    }
+
+    @Override
+    public int owner() {
+        return account;
     }
 
     @Override

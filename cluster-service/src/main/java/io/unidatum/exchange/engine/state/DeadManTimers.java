@@ -18,13 +18,13 @@ public final class DeadManTimers {
     /** The timeout in ns; 0 means off. */
     public long timeoutNs(final int account) {
         final DeadManTimer timer = of(account);
-        return timer == null ? 0 : timer.timeoutNs;
+        return timer == null ? 0 : timer.timeoutNs();
     }
 
     /** Whether the timer also cancels the orders of the account's sub-accounts. */
     public boolean coversFirm(final int account) {
         final DeadManTimer timer = of(account);
-        return timer != null && timer.coversFirm;
+        return timer != null && timer.coversFirm();
     }
 
     /** The cluster time at which the timer fires; {@link Deadlines#NEVER} if it is off. */
@@ -39,16 +39,14 @@ public final class DeadManTimers {
             accounts.details.deadManTimer(account, new DeadManTimer(account, accounts.id(account)));
         }
         final DeadManTimer timer = of(account);
-        timer.timeoutNs = timeoutNs;
-        timer.coversFirm = coversFirm;
+        timer.set(timeoutNs, coversFirm);
         heap.set(timer, deadline);
     }
 
     public void stop(final int account) {
         final DeadManTimer timer = of(account);
         if (timer != null) {
-            timer.timeoutNs = 0;
-            timer.coversFirm = false;
+            timer.set(0, false);
             heap.remove(timer);
         }
     }

@@ -15,6 +15,11 @@ public final class FirmVolume extends TradingVolume implements Timed {
     }
 
     @Override
+    public int owner() {
+        return master;
+    }
+
+    @Override
     public long timedId() {
         return masterId;
     }

@@ -8,7 +8,7 @@ import io.unidatum.exchange.sbe.common.SpendingPeriod;
  * An API key's spending limit and usage in one asset. Open orders reserve their entire hold, regardless of the period
  * in which they were placed, so no fill can exceed the limit. Proceeds do not replenish it.
  */
-public final class KeySpendingLimit {
+public final class KeySpendingLimit implements SnapshotBarrier.Item {
     public final long apiKeyId;
     final int account;
 

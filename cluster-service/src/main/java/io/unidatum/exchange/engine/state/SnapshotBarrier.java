@@ -1,30 +1,27 @@
 package io.unidatum.exchange.engine.state;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
-
+import io.unidatum.exchange.engine.base.RecordTable;
 import java.util.function.Supplier;
 
 /**
  * The write barrier of a snapshot in progress; see {@code SnapshotCapture}. Code must preserve an item before it
  * changes anything that the item contributes to a snapshot. Preserving early or twice is harmless, so the look-ups of
- * {@link AccountRegistry} and {@link OpenOrders} do it for their callers. When no snapshot is in progress, each call
+ * {@code AccountRegistry} and {@code OpenOrders} do it for their callers. When no snapshot is in progress, each call
  * only tests a flag.
  */
 public final class SnapshotBarrier {
+    /** A part of the state that is an object instead of a record: a sender, a spending limit or a day's key. */
+    public interface Item {}
+
     /** A snapshot in progress. Each method copies an item, unless the snapshot already has it. */
     public interface Capture {
         void preserveAccount(int account);
 
         void preserveOrder(int order);
 
-        void preserve(Sender sender);
-
-        void preserve(KeySpendingLimit limit);
+        void preserve(Item item);
 
         void preserveApiKey(long id);
-
-        void preserveDay(WithdrawalDays.Key day);
 
         void preserveRequests(int slot);
 
@@ -71,7 +68,7 @@ public final class SnapshotBarrier {
 
     /** Preserves an account, which may be NO_ACCOUNT, and its master. Returns the account. */
     public int preserveAccount(final int account) {
-        if (isActive && account != NO_ACCOUNT) {
+        if (isActive && account != RecordTable.NONE) {
             capture.preserveAccount(account);
         }
         return account;
@@ -79,24 +76,18 @@ public final class SnapshotBarrier {
 
     /** Preserves an order, which may be NO_ORDER, its account and the orders tied to it. Returns the order. */
     public int preserveOrder(final int order) {
-        if (isActive && order != NO_ORDER) {
+        if (isActive && order != RecordTable.NONE) {
             capture.preserveOrder(order);
         }
         return order;
     }
 
-    /** Preserves a sender, which may be null. Returns the sender. */
-    public Sender preserve(final Sender sender) {
-        if (isActive && sender != null) {
-            capture.preserve(sender);
+    /** Preserves an item, which may be null. Returns the item. */
+    public <T extends Item> T preserve(final T item) {
+        if (isActive && item != null) {
+            capture.preserve(item);
         }
-        return sender;
-    }
-
-    public void preserve(final KeySpendingLimit limit) {
-        if (isActive) {
-            capture.preserve(limit);
-        }
+        return item;
     }
 
     /**
@@ -104,13 +95,7 @@ public final class SnapshotBarrier {
      * expired order is preserved when it is cancelled.
      */
     public void preserveTimed(final Timed item) {
-        if (item instanceof DeadManTimer timer) {
-            preserveAccount(timer.account);
-        } else if (item instanceof WatchedConnection connection) {
-            preserveAccount(connection.account);
-        } else if (item instanceof FirmVolume volume) {
-            preserveAccount(volume.master);
-        }
+        preserveAccount(item.owner());
     }
 
     void preserveApiKey(final long id) {
@@ -119,13 +104,7 @@ public final class SnapshotBarrier {
         }
     }
 
-    void preserveDay(final WithdrawalDays.Key key) {
-        if (isActive) {
-            capture.preserveDay(key);
-        }
-    }
-
-    /** Preserves one list of the {@link RequestWheel}. Appending to a list needs no barrier. */
+    /** Preserves one list of the {@code RequestWheel}. Appending to a list needs no barrier. */
     void preserveRequests(final int slot) {
         if (isActive) {
             capture.preserveRequests(slot);

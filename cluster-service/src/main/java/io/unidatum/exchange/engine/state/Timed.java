@@ -1,6 +1,8 @@
 package io.unidatum.exchange.engine.state;
 
-/** An item that can be scheduled in one {@link DeadlineHeap} at a time. */
+import io.unidatum.exchange.engine.base.RecordTable;
+
+/** An item that can be scheduled in one {@code DeadlineHeap} at a time. */
 public interface Timed {
     /** The index of an item that is not in a heap. */
     int NOT_TIMED = -1;
@@ -11,6 +13,11 @@ public interface Timed {
     /** Breaks ties between equal ids; the lower value comes first. */
     default long timedSubId() {
         return 0;
+    }
+
+    /** The account that the item belongs to, or {@link RecordTable#NONE}. */
+    default int owner() {
+        return RecordTable.NONE;
     }
 
     /** The item's index in its heap, as set last; {@link #NOT_TIMED} at first. */

@@ -79,6 +79,11 @@ public final class WatchedConnection implements Timed {
     }
 
     @Override
+    public int owner() {
+        return account;
+    }
+
+    @Override
     public long timedId() {
         return accountId;
     }

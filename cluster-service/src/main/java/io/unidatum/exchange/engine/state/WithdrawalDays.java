@@ -10,7 +10,7 @@ import java.util.TreeMap;
  */
 public final class WithdrawalDays {
     /** The account and asset that a daily total belongs to. */
-    public record Key(long account, int assetId) implements Comparable<Key> {
+    public record Key(long account, int assetId) implements Comparable<Key>, SnapshotBarrier.Item {
         @Override
         public int compareTo(final Key other) {
             return account != other.account
@@ -45,7 +45,7 @@ public final class WithdrawalDays {
     /** Sets an account's total for the current day. */
     public void set(final long account, final int assetId, final long amount, final long now) {
         goTo(now);
-        barrier.preserveDay(new Key(account, assetId));
+        barrier.preserve(new Key(account, assetId));
         if (amount == 0) {
             amounts.remove(new Key(account, assetId));
         } else {
