@@ -18,7 +18,6 @@ import io.unidatum.exchange.gateway.core.market.JournalFeed;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.orders.EarlierPayments;
-import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealthMetrics;
@@ -323,7 +322,6 @@ public final class EdgeGateway implements AutoCloseable {
                         trading.keys(),
                         trading.testAccounts(),
                         trading.sender(),
-                        new MinNotionalRule(views.version()),
                         trading.connections(),
                         webSocket::loop,
                         new MarketDataSessions.Parts(core.markets(), core.instruments(), ctx.limits),

@@ -137,12 +137,7 @@ final class RestApi {
             final RestLoad load,
             final Tracing tracing,
             final WebSocketVerticle webSocket) {
-        final PeopleRoutes people = new PeopleRoutes(
-                accounts,
-                trading.authenticator(),
-                readModel,
-                destinations,
-                trading.sender().version()::supportsLists);
+        final PeopleRoutes people = new PeopleRoutes(accounts, trading.authenticator(), readModel, destinations);
         final DocsPages docs = DocsPages.get();
         final Consumer<Router> besides = router -> {
             pages.addTrading(router);

@@ -61,8 +61,7 @@ record Trading(
                 limits.orderTimeout,
                 limits.leaderTimeout,
                 roundTrips,
-                views.readModel()::isVersionServed,
-                views.version());
+                views.readModel()::isVersionServed);
         final AccountCommands commands = new AccountCommands(sender, views.readModel());
         final OrderEntry entry =
                 new OrderEntry(admission, sender, views.readModel(), views.orders(), views.instruments());

@@ -11,7 +11,6 @@ import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.market.JournalFeed;
-import io.unidatum.exchange.gateway.core.orders.ClusterVersion;
 import io.unidatum.exchange.gateway.core.view.AssetInfo;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
@@ -26,7 +25,6 @@ final class ViewListener extends AccountFeed {
     private final InstrumentDirectory instruments;
     private final ApiKeyDirectory apiKeys;
     private final ConnectionDirectory connections;
-    private final ClusterVersion version;
     private Consumer<ConnectionView> connectionSink = connection -> {};
     private JournalFeed marketData;
     private boolean hasChangedReferenceData;
@@ -34,12 +32,10 @@ final class ViewListener extends AccountFeed {
     ViewListener(
             final InstrumentDirectory instruments,
             final ApiKeyDirectory apiKeys,
-            final ConnectionDirectory connections,
-            final ClusterVersion version) {
+            final ConnectionDirectory connections) {
         this.instruments = instruments;
         this.apiKeys = apiKeys;
         this.connections = connections;
-        this.version = version;
     }
 
     /**
@@ -63,7 +59,6 @@ final class ViewListener extends AccountFeed {
         apiKeys.replace(loaded.apiKeys());
         loaded.forEachAccount(this::onLoadedAccount);
         connections.replace(loaded);
-        version.update(loaded.encodingVersion());
         super.onLoaded(loaded);
     }
 
@@ -110,7 +105,6 @@ final class ViewListener extends AccountFeed {
     @Override
     public void onFrameEnd(final long lastSequence) {
         publishChangedReferenceData();
-        version.update(view().encodingVersion());
         marketData.onFrameEnd();
         super.onFrameEnd(lastSequence);
         // Run after the account listeners, so that a superseded session receives the event before it is closed.

@@ -7,7 +7,6 @@ import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.history.OrderBackfiller;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
-import io.unidatum.exchange.gateway.core.orders.ClusterVersion;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -31,7 +30,7 @@ record Views(
         InstrumentDirectory instruments,
         ApiKeyDirectory apiKeys,
         ConnectionDirectory connections,
-        ClusterVersion version,
+
         History history,
         OrderFinder orders,
         ViewListener feed) {
@@ -47,8 +46,7 @@ record Views(
         final InstrumentDirectory instruments = new InstrumentDirectory();
         final ApiKeyDirectory apiKeys = new ApiKeyDirectory();
         final ConnectionDirectory connections = new ConnectionDirectory();
-        final ClusterVersion version = new ClusterVersion();
-        final ViewListener feed = new ViewListener(instruments, apiKeys, connections, version);
+        final ViewListener feed = new ViewListener(instruments, apiKeys, connections);
         final History history = history(ctx.neighbours, instruments, apiKeys, parts);
         final AtomicReference<OrderBackfiller> pastOrders = new AtomicReference<>();
         final ExchangeView view = new ExchangeView(ctx.historyCacheBytes);
@@ -76,7 +74,6 @@ record Views(
                 instruments,
                 apiKeys,
                 connections,
-                version,
                 history,
                 new OrderFinder(readModel, history, ctx.limits.readWait),
                 feed);

@@ -114,11 +114,6 @@ final class Feed implements PublishedMarketListener {
         return isTaken;
     }
 
-    @Override
-    public void onRenumbered(final PublishedMarket market) {
-        orders.onRenumbered(market);
-    }
-
     private boolean sendUpdate(final PublishedMarket market) {
         if (!live) {
             return true;

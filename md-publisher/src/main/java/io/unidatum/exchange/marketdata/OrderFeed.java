@@ -36,11 +36,6 @@ final class OrderFeed {
         sentById.clear();
     }
 
-    /** Replaces a market's next update by a snapshot. Receivers would ignore one at the sequence that they have. */
-    void onRenumbered(final PublishedMarket market) {
-        sentById.computeIfAbsent(market.instrumentId(), id -> new Sent()).isRenumbered = true;
-    }
-
     /** Publishes a market's changes. Returns false if back pressure defers them. */
     boolean publish(final PublishedMarket market) {
         final Sent sent = sentById.computeIfAbsent(market.instrumentId(), id -> new Sent());
@@ -51,14 +46,11 @@ final class OrderFeed {
             hasPendingChanges = true;
             return false;
         }
-        if (sent.status != market.status()
-                || bids.count() + asks.count() > 0
-                || sent.isRenumbered && market.sequence() > sent.sequence) {
-            if (hasReceivers && !offer(encodeChanges(market, sent)) && mayWait) {
+        if (sent.status != market.status() || bids.count() + asks.count() > 0) {
+            if (hasReceivers && !offer(encoder.orderUpdate(market, sent.sequence)) && mayWait) {
                 hasPendingChanges = true;
                 return false;
             }
-            sent.isRenumbered = false;
             sent.status = market.status();
             sent.sequence = market.sequence();
             sent.time = market.time();
@@ -100,19 +92,12 @@ final class OrderFeed {
         }
     }
 
-    private int encodeChanges(final PublishedMarket market, final Sent sent) {
-        return sent.isRenumbered
-                ? encoder.orderSnapshot(market, market.sequence(), market.time())
-                : encoder.orderUpdate(market, sent.sequence);
-    }
-
     private boolean offer(final int length) {
         return Feed.offer(publication, encoder.buffer(), length);
     }
 
     private static final class Sent {
         private InstrumentStatus status;
-        private boolean isRenumbered;
         private long sequence;
         private long time;
     }

@@ -16,11 +16,9 @@ import io.unidatum.exchange.client.market.RestingOrder;
 import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.protocol.Decimal8;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.FeedLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.event.EncodingVersionChangedEncoder;
 import io.unidatum.exchange.sbe.marketdata.BookSnapshotDecoder;
 import io.unidatum.exchange.sbe.marketdata.TradeReportDecoder;
 import io.unidatum.exchange.testing.Slow;
@@ -37,7 +35,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,19 +100,10 @@ class FeedTest implements JournalHandler {
     }
 
     @Test
-    void receiverOfOrdersFollowsTheBookAlsoAfterItsOrdersWereRenumbered() {
+    void receiverOfOrdersFollowsTheBook() {
         feed.goLive(System.nanoTime());
         try (FeedReceiver receiver = new FeedReceiver(aeron, port);
                 OrderReceiver level3 = new OrderReceiver(aeron, port, 1)) {
-            tradeAndAwaitOrders(receiver, level3);
-
-            final EncodingVersionChangedEncoder event = new EncodingVersionChangedEncoder()
-                    .wrap(new UnsafeBuffer(new byte[EncodingVersionChangedEncoder.BLOCK_LENGTH]), 0)
-                    .encodingVersion(EncodingVersions.GROUPS);
-            markets.onEvent(
-                    1, 0, event.sbeTemplateId(), event.buffer(), 0, event.sbeBlockLength(), event.sbeSchemaVersion());
-            assertThat(quantitiesById()).isNotEqualTo(level3.poll());
-
             tradeAndAwaitOrders(receiver, level3);
         }
     }

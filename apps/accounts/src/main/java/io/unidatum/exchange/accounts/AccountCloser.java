@@ -45,15 +45,6 @@ record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms,
         return database.run(connection -> FirmFunds.read(connection, person.account()));
     }
 
-    /** Whether the cluster can give accounts the status closed. */
-    boolean hasClosedStatus() {
-        return hasLedger() && database.run(FirmFunds::hasClosedStatus);
-    }
-
-    private boolean hasLedger() {
-        return database.is("SELECT to_regclass('public.api_keys') IS NOT NULL");
-    }
-
     /** Whether a refusal of {@link #close} is due to a block, and so lasts only as long as that. */
     static boolean isHeldUp(final RequestRefusal refusal) {
         return refusal.code().equals(RejectReason.ACCOUNT_BLOCKED.name());
@@ -76,11 +67,9 @@ record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms,
      */
     void close(final Person person, final FundAmounts dust) {
         requireClosable(person, dust);
-        if (hasClosedStatus()) {
-            // The cluster orders this against blocks and orders. From here on, only a deposit can change the funds.
-            commands.close(person.account());
-            requireClosable(person, dust).balances().forEach(commands::moveDust);
-        }
+        // The cluster orders this against blocks and orders. From here on, only a deposit can change the funds.
+        commands.close(person.account());
+        requireClosable(person, dust).balances().forEach(commands::moveDust);
         UserKeys.clearSessionTokens(database, person);
         final List<Long> accounts = new ArrayList<>(firms.subAccounts(person));
         // The master account comes last, because its tombstoned keys mark the user for erasure.
@@ -106,12 +95,8 @@ record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms,
      * accounts that were closed before the cluster had one for them.
      */
     void completeClosures() {
-        if (hasLedger()) {
-            database.list(TO_ERASE, Person::read).forEach(this::erase);
-        }
-        if (hasClosedStatus()) {
-            database.list(WITHOUT_STATUS, row -> row.getLong(1)).forEach(this::setStatus);
-        }
+        database.list(TO_ERASE, Person::read).forEach(this::erase);
+        database.list(WITHOUT_STATUS, row -> row.getLong(1)).forEach(this::setStatus);
     }
 
     private void setStatus(final long account) {

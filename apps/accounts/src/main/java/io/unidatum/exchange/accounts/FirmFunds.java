@@ -1,7 +1,6 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.protocol.CommandEncoder;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -28,10 +27,6 @@ public record FirmFunds(long blockedAccount, boolean isClosed, List<Balance> bal
             WHERE (account_id = ? OR master_account = ?) AND (available <> 0 OR held <> 0)
             WINDOW asset AS (PARTITION BY asset_id) ORDER BY account_id, asset_id""";
 
-    private static final String HAS_CLOSED_STATUS = """
-            SELECT EXISTS (SELECT FROM public.admin_audit
-              WHERE event = 'EncodingVersionChanged' AND (details ->> 'encodingVersion')::integer >= ?)""";
-
     /**
      * An account's total of an asset.
      *
@@ -50,7 +45,6 @@ public record FirmFunds(long blockedAccount, boolean isClosed, List<Balance> bal
     }
 
     static FirmFunds read(final Connection connection, final long master) throws SQLException {
-        final boolean canMoveDust = hasClosedStatus(connection);
         final List<Balance> balances = Sql.list(
                 connection,
                 BALANCES,
@@ -59,16 +53,11 @@ public record FirmFunds(long blockedAccount, boolean isClosed, List<Balance> bal
                         row.getInt(2),
                         row.getString(3),
                         row.getLong(4),
-                        canMoveDust && !row.getBoolean(6) && Dust.is(connection, row.getInt(2), row.getLong(5))),
+                        !row.getBoolean(6) && Dust.is(connection, row.getInt(2), row.getLong(5))),
                 master,
                 master);
         return Sql.find(
                 connection, STATUS, row -> new FirmFunds(row.getLong(1), row.getBoolean(2), balances), master, master);
-    }
-
-    /** Whether the cluster's encoding version has the status closed, and can move dust. */
-    static boolean hasClosedStatus(final Connection connection) throws SQLException {
-        return Sql.is(connection, HAS_CLOSED_STATUS, EncodingVersions.LIFECYCLES);
     }
 
     /** The amounts that the owner can give up. */

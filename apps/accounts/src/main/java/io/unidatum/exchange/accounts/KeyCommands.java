@@ -106,9 +106,6 @@ final class KeyCommands {
         if (reason == RejectReason.UNKNOWN_ASSET) {
             throw RequestRefusal.invalid(SpendingLimits.FIELD, "there is no asset " + limit.asset());
         }
-        if (reason == RejectReason.UNSUPPORTED) {
-            throw RequestRefusal.invalid(SpendingLimits.FIELD, "this exchange has not switched spending limits on yet");
-        }
         require(reason);
     }
 

@@ -57,7 +57,6 @@ final class SupportWorker implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Daemons.named("accounts-support"));
 
     private long completeNs = System.nanoTime();
-    private boolean hasClosedStatus;
 
     private record Case(long id, long person, Kind kind, String email, FundAmounts dust) {}
 
@@ -114,15 +113,8 @@ final class SupportWorker implements AutoCloseable {
         worker.scheduleWithFixedDelay(() -> quietly(all), pollMs, pollMs, TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Completes closures every ten minutes, and as soon as the cluster has the status closed. A failure is retried on
-     * the next poll.
-     */
+    /** Completes closures at the start and every ten minutes. A failure is retried on the next poll. */
     private boolean completeClosures() {
-        if (!hasClosedStatus && closer.hasClosedStatus()) {
-            hasClosedStatus = true;
-            completeNs = System.nanoTime();
-        }
         if (System.nanoTime() - completeNs >= 0) {
             closer.completeClosures();
             completeNs = System.nanoTime() + REPEAT_NS;

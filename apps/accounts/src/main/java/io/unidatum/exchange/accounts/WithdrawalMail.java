@@ -27,14 +27,11 @@ record WithdrawalMail(PeopleDatabase database, SecurityNotifier notifier) {
             WHERE last_id < (SELECT max(withdrawal_id) FROM public.withdrawals) AND (SELECT count(*) FROM message) < ?
             FOR UPDATE SKIP LOCKED""";
 
-    /**
-     * Selects the next batch, and reformats the chain id that the journal appends to an Ethereum address. The
-     * beneficiary is read through JSON, because an older ledger adapter has not added its column.
-     */
+    /** Selects the next batch, and reformats the chain id that the journal appends to an Ethereum address. */
     private static final String NEXT = """
             SELECT withdrawal_id, person_id, trim_scale(public.decimal8(amount))::text, a.name,
               regexp_replace(address, '^(0x.{40})on([0-9]+)$', '\\1 on chain \\2'), requested_at,
-              coalesce(to_jsonb(w) ->> 'beneficiary', '')
+              coalesce(w.beneficiary, '')
             FROM public.withdrawals w JOIN public.assets a USING (asset_id) LEFT JOIN person ON account = account_id
             WHERE withdrawal_id > ? ORDER BY withdrawal_id LIMIT ?""";
 
@@ -43,8 +40,7 @@ record WithdrawalMail(PeopleDatabase database, SecurityNotifier notifier) {
 
     /** Queues the next batch, and returns whether more may be waiting. */
     boolean queueNext() {
-        return database.run(connection ->
-                Sql.is(connection, "SELECT to_regclass('public.withdrawals') IS NOT NULL") && queueNext(connection));
+        return database.run(this::queueNext);
     }
 
     private boolean queueNext(final Connection connection) throws SQLException {

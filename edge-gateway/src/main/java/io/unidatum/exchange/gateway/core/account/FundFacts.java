@@ -34,24 +34,6 @@ public final class FundFacts {
         });
     }
 
-    /** Returns the id of a withdrawal's asset, and fails if the cluster cannot record the whole request. */
-    public static CompletableFuture<Integer> withdrawnAssetId(
-            final ReadModel readModel,
-            final long account,
-            final Duration wait,
-            final String name,
-            final String beneficiary) {
-        return readModel.query(account, 0, wait, view -> {
-            final AssetView asset = ReadModel.requireAsset(view, name);
-            // The nodes would pay the withdrawal, but drop the name.
-            if (!beneficiary.isEmpty() && view.encodingVersion() < EncodingVersions.LIFECYCLES) {
-                throw ApiError.badRequest(
-                        "INVALID_BENEFICIARY", "this exchange cannot record a beneficiary yet: leave it out");
-            }
-            return asset.assetId();
-        });
-    }
-
     public static CompletableFuture<DailyLimit> dailyLimit(
             final ReadModel readModel, final long account, final Duration wait, final String asset) {
         return readModel.query(account, 0, wait, view -> {
@@ -86,10 +68,7 @@ public final class FundFacts {
         final WithdrawalRulesView rules = view.withdrawalRules(asset.assetId());
         final ObjectNode withdrawals = json.putObject("withdrawals");
         withdrawals.put("enabled", rules != null && rules.enabled());
-        withdrawals.put(
-                "beneficiary",
-                view.encodingVersion() >= EncodingVersions.LIFECYCLES
-                        && networks.of(asset.name()).isEmpty());
+        withdrawals.put("beneficiary", networks.of(asset.name()).isEmpty());
         if (rules != null) {
             withdrawals.put("fee", Amounts.text(rules.fee())).put("minimum", Amounts.text(rules.minimum()));
             withdrawals.put("daily_limit", rules.dailyLimit() == 0 ? null : Amounts.text(rules.dailyLimit()));

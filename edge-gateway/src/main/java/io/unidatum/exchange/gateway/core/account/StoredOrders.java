@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.core.account;
 
 import io.unidatum.exchange.gateway.core.history.BoundQuery;
-import io.unidatum.exchange.gateway.core.history.LedgerSchema;
 import io.unidatum.exchange.gateway.core.history.OrderRows;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -42,7 +41,7 @@ final class StoredOrders {
             FROM (SELECT $columns, accepted_sequence FROM orders WHERE order_id = ANY (?)) o
             JOIN unnest(?, ?) AS wanted (order_id, trigger_sequence) ON wanted.order_id = o.order_id
             LEFT JOIN LATERAL (
-              SELECT price, stop_price FROM $first WHERE order_id = o.order_id LIMIT 1) first ON true
+              SELECT price, stop_price FROM order_first_prices WHERE order_id = o.order_id LIMIT 1) first ON true
             LEFT JOIN LATERAL (
               SELECT sequence, new_price AS price, new_quantity AS quantity FROM order_amendments
               WHERE order_id = o.order_id AND sequence <= ? ORDER BY sequence DESC LIMIT 1) before ON true
@@ -67,10 +66,6 @@ final class StoredOrders {
                 WHERE taker_order_id = o.order_id AND sequence <= ? OFFSET 0) fills
               WHERE o.accepted_sequence <= ?) filled
             """.replace("$columns", OrderRows.COLUMNS);
-
-    /** Stands in for the table until the ledger adapter has been upgraded. */
-    private static final String NO_FIRST_PRICES =
-            "(SELECT 0::bigint AS order_id, 0::bigint AS price, 0::bigint AS stop_price WHERE false) none";
 
     private static final String IS_TRIGGERED_LATER = """
             SELECT sequence FROM status_heads
@@ -127,9 +122,8 @@ final class StoredOrders {
     private static BoundQuery initialStates(
             final Connection connection, final List<Long> orderIds, final Map<Long, Long> triggers, final long after)
             throws SQLException {
-        final String first = LedgerSchema.hasFirstPrices(connection) ? "order_first_prices" : NO_FIRST_PRICES;
         final Array ids = connection.createArrayOf("bigint", orderIds.toArray());
-        final BoundQuery query = new BoundQuery(connection, INITIAL_STATES.replace("$first", first))
+        final BoundQuery query = new BoundQuery(connection, INITIAL_STATES)
                 .with(
                         ids,
                         ids,

@@ -64,17 +64,12 @@ public final class ArchivedPeriods {
 
     /** Returns the ids of the periods that are archived now, in the form that {@link #read} takes them. */
     static String ids(final Connection connection) throws SQLException {
-        return LedgerSchema.hasArchive(connection)
-                ? new BoundQuery(connection, IDS).first(row -> row.getString(1), NO_IDS)
-                : NO_IDS;
+        return new BoundQuery(connection, IDS).first(row -> row.getString(1), NO_IDS);
     }
 
     /** Also includes the periods with some {@linkplain #ids ids}, which may have been restored since. */
     static ArchivedPeriods read(final Connection connection, final long account, final String earlierIds)
             throws SQLException {
-        if (!LedgerSchema.hasArchive(connection)) {
-            return NONE;
-        }
         return new ArchivedPeriods(new BoundQuery(connection, PERIODS)
                 .with(earlierIds, account)
                 .list(row -> new Period(

@@ -5,16 +5,13 @@ import java.sql.SQLException;
 
 /** Reads the bank details that operators have set for an asset. Stateless. */
 final class DepositInstructions {
-    private static final String EXISTS = "SELECT to_regclass('deposit_instructions') IS NOT NULL";
     private static final String TEXT =
             "SELECT text FROM deposit_instructions JOIN assets USING (asset_id) WHERE name = ?";
 
     private DepositInstructions() {}
 
-    /** Returns null if there are none, as is the case until an upgraded ledger adapter has created their table. */
+    /** Returns null if there are none. */
     static String of(final Connection connection, final String asset) throws SQLException {
-        return new BoundQuery(connection, EXISTS).first(row -> row.getBoolean(1), false)
-                ? new BoundQuery(connection, TEXT).with(asset).first(row -> row.getString(1), null)
-                : null;
+        return new BoundQuery(connection, TEXT).with(asset).first(row -> row.getString(1), null);
     }
 }

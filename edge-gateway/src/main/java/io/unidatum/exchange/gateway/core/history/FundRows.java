@@ -10,25 +10,18 @@ final class FundRows {
     private static final String DEPOSITS = """
             r.sequence AS cursor, encode(r.deposit_id, 'hex') AS id, a.name AS asset, r.amount, 0::bigint AS fee,
             NULL AS address, NULL AS status, NULL AS transaction_id, NULL AS reason, r.credited_at AS time,
-            NULL::timestamptz AS ended_at, r.account_id""";
+            NULL::timestamptz AS ended_at, r.account_id, r.reference, r.label, NULL AS beneficiary""";
     private static final String WITHDRAWALS = """
             r.withdrawal_id AS cursor, r.withdrawal_id::text AS id, a.name AS asset, r.amount, r.fee, r.address,
             withdrawal_state_name(r.state) AS status, encode(r.transaction_id, 'hex') AS transaction_id, r.reason,
-            r.requested_at AS time, r.ended_at, r.account_id""";
-
-    private static final String DEPOSIT_TEXTS = ", r.reference, r.label, NULL AS beneficiary";
-    private static final String WITHDRAWAL_TEXTS = ", r.reference, NULL AS label, r.beneficiary";
-    private static final String NO_TEXTS = ", NULL AS reference, NULL AS label, NULL AS beneficiary";
+            r.requested_at AS time, r.ended_at, r.account_id, r.reference, NULL AS label, r.beneficiary""";
 
     private FundRows() {}
 
     static List<FundRow> read(
             final Connection connection, final AccountTable table, final List<Long> accounts, final Span span)
             throws SQLException {
-        final boolean isDeposits = table == AccountTable.DEPOSITS;
-        final String texts = isDeposits ? DEPOSIT_TEXTS : WITHDRAWAL_TEXTS;
-        final String columns =
-                (isDeposits ? DEPOSITS : WITHDRAWALS) + (LedgerSchema.hasReferences(connection) ? texts : NO_TEXTS);
+        final String columns = table == AccountTable.DEPOSITS ? DEPOSITS : WITHDRAWALS;
         return table.page(connection, columns, accounts, span.fromTheOldest())
                 .list(rows -> new FundRow(
                         rows.getLong("cursor"),

@@ -46,6 +46,7 @@ public final class LedgerRows {
             ORDER BY e.sequence $order, e.entry LIMIT ?
             """;
 
+    /** Movements are adjustments, and transfers from the fee account (1) and to or from the house (2). */
     private static final String CAUSES = """
             SELECT t.sequence, 'trade_id' AS id_field, t.trade_id::text AS id,
               (SELECT symbol FROM instruments WHERE instrument_id = t.instrument_id), NULL AS reference,
@@ -53,7 +54,7 @@ public final class LedgerRows {
             FROM ($trades) t
             UNION ALL
             SELECT e.sequence, cause.* FROM unnest(?, ?) AS e (account_id, sequence) CROSS JOIN LATERAL (
-              SELECT 'deposit_id', encode(deposit_id, 'hex'), NULL, $reference, $label, NULL, NULL, arrival.*
+              SELECT 'deposit_id', encode(deposit_id, 'hex'), NULL, reference, label, NULL, NULL, arrival.*
               FROM deposits d LEFT JOIN LATERAL (
                 SELECT network, transaction_id FROM network_deposits WHERE deposit_id = d.deposit_id
                 UNION ALL
@@ -61,22 +62,18 @@ public final class LedgerRows {
                 LIMIT 1) arrival ON true
               WHERE account_id = e.account_id AND sequence = e.sequence
               UNION ALL
-              SELECT 'withdrawal_id', withdrawal_id::text, NULL, $reference, NULL, address, $beneficiary, NULL, NULL
+              SELECT 'withdrawal_id', withdrawal_id::text, NULL, reference, NULL, address, beneficiary, NULL, NULL
               FROM withdrawals WHERE account_id = e.account_id AND ended_sequence = e.sequence
-              $movements
+              UNION ALL
+              SELECT CASE WHEN kind = $transfer THEN 'transfer_id' END,
+                CASE WHEN kind = $transfer THEN sequence::text END, NULL, reference, CASE
+                  WHEN kind <> $transfer THEN NULL
+                  WHEN from_account = 1 THEN 'Fee collection'
+                  WHEN to_account = 2 THEN 'Dust given up on closing'
+                  ELSE 'Payment from the exchange' END, NULL, NULL, NULL, NULL
+              FROM movements WHERE sequence = e.sequence
               LIMIT 1) cause
-            """;
-
-    /** Adjustments, and transfers from the fee account (1) and to or from the house (2). */
-    private static final String MOVEMENTS = """
-            UNION ALL
-            SELECT CASE WHEN kind = $transfer THEN 'transfer_id' END,
-              CASE WHEN kind = $transfer THEN sequence::text END, NULL, reference, CASE
-                WHEN kind <> $transfer THEN NULL
-                WHEN from_account = 1 THEN 'Fee collection'
-                WHEN to_account = 2 THEN 'Dust given up on closing'
-                ELSE 'Payment from the exchange' END, NULL, NULL, NULL, NULL
-            FROM movements WHERE sequence = e.sequence""";
+            """.replace("$transfer", TRANSFER_CODE);
 
     private static final String TRADE_COLUMNS = "sequence, trade_id, instrument_id";
 
@@ -197,8 +194,7 @@ public final class LedgerRows {
             trades.inMarkets(BookedTrades.marketsOf(connection, asset));
         }
         final String sides = trades.all(Role.MAKER, TRADE_COLUMNS) + " UNION " + trades.all(Role.TAKER, TRADE_COLUMNS);
-        final BoundQuery query =
-                new BoundQuery(connection, causesSql(connection).replace("$trades", sides));
+        final BoundQuery query = new BoundQuery(connection, CAUSES.replace("$trades", sides));
         query.with(
                 connection.createArrayOf(
                         "bigint", rows.stream().map(LedgerEntry::account).toArray()),
@@ -220,13 +216,5 @@ public final class LedgerRows {
                         row.getString("beneficiary"),
                         row.getString("network"),
                         row.getString("transaction_id")));
-    }
-
-    private static String causesSql(final Connection connection) throws SQLException {
-        final boolean hasReferences = LedgerSchema.hasReferences(connection);
-        return CAUSES.replace("$movements", hasReferences ? MOVEMENTS.replace("$transfer", TRANSFER_CODE) : "")
-                .replace("$reference", hasReferences ? "reference" : "NULL::text")
-                .replace("$beneficiary", hasReferences ? "beneficiary" : "NULL::text")
-                .replace("$label", hasReferences ? "label" : "NULL::text");
     }
 }

@@ -5,24 +5,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** Detects schema features that may not exist yet while an upgrade is in progress. Stateless. */
-public final class LedgerSchema {
+final class LedgerSchema {
     private LedgerSchema() {}
-
-    static boolean hasArchive(final Connection connection) throws SQLException {
-        return new BoundQuery(connection, "SELECT to_regclass('archive_periods') IS NOT NULL")
-                .first(row -> row.getBoolean(1), false);
-    }
-
-    public static boolean hasFirstPrices(final Connection connection) throws SQLException {
-        return new BoundQuery(connection, "SELECT to_regclass('order_first_prices') IS NOT NULL")
-                .first(row -> row.getBoolean(1), false);
-    }
-
-    /** Whether payments have readable references, and the table of movements exists. */
-    static boolean hasReferences(final Connection connection) throws SQLException {
-        return new BoundQuery(connection, "SELECT to_regclass('movements') IS NOT NULL")
-                .first(row -> row.getBoolean(1), false);
-    }
 
     static boolean hasLostWithdrawals(final Connection connection) throws SQLException {
         return new BoundQuery(connection, "SELECT to_regclass('lost_withdrawals') IS NOT NULL")

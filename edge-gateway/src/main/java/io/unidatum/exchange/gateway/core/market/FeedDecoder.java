@@ -4,7 +4,6 @@ import io.unidatum.exchange.protocol.Int128;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.marketdata.FeedHeartbeatDecoder;
 import io.unidatum.exchange.sbe.marketdata.TickerDecoder;
-import java.math.BigInteger;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -56,8 +55,8 @@ final class FeedDecoder {
                 orLastPrice(ticker.openPrice()),
                 orLastPrice(ticker.highPrice()),
                 orLastPrice(ticker.lowPrice()),
-                volume(ticker.volume(), ticker.volumeHigh(), ticker.volumeLow()),
-                volume(ticker.quoteVolume(), ticker.quoteVolumeHigh(), ticker.quoteVolumeLow()),
+                Int128.of(ticker.volumeHigh(), ticker.volumeLow()),
+                Int128.of(ticker.quoteVolumeHigh(), ticker.quoteVolumeLow()),
                 ticker.tradeCount(),
                 ticker.status());
         if (!now.equals(before)) {
@@ -66,14 +65,9 @@ final class FeedDecoder {
         }
     }
 
-    /** Older publishers send 0 after a day without trades. */
+    /** Publishers of 0.6.0 send 0 after a day without trades. */
     private long orLastPrice(final long price) {
         return price == 0 ? ticker.lastPrice() : price;
-    }
-
-    /** Older publishers send only the capped field. */
-    private static BigInteger volume(final long capped, final long high, final long low) {
-        return high == TickerDecoder.volumeHighNullValue() ? BigInteger.valueOf(capped) : Int128.of(high, low);
     }
 
     /**

@@ -148,13 +148,6 @@ public final class JournalFeed implements BookListener<Book>, OrderSource, Agent
     }
 
     @Override
-    public void onRenumbered(final Book book) {
-        // Events of this frame that carry the old ids have yet to be sent. Their net effect is in the new snapshot.
-        LEVEL3_CHANNELS.forEach(tap(book)::stop);
-        requestSnapshots(book);
-    }
-
-    @Override
     public boolean onBookChange(final Book book) {
         tap(book).flush();
         return true;

@@ -73,8 +73,7 @@ record AcceptedOrders(InstrumentDirectory instruments) {
 
     /**
      * Returns an order from the read model as of a command's last event, so that a client that waits for the returned
-     * sequence sees all of the command's effects. If the order has not changed since, the read model's state is used:
-     * it includes the effects of triggered orders, which outcomes report only from encoding version 6.
+     * sequence sees all of the command's effects. If the order has not changed since, the read model's state is used.
      */
     static OrderRecord asOf(final OrderRecord found, final CommandResult result) {
         return found.sequence() <= result.lastSequence() || OrderTypes.isConditional(found.type())

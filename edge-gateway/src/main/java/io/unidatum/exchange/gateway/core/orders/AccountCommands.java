@@ -82,14 +82,8 @@ public final class AccountCommands {
     }
 
     private static ApiError quoteReject(final RejectReason reason, final QuoteRequest quote) {
-        if (reason == RejectReason.EXPIRED_COMMAND && quote.levels().isEmpty()) {
-            return RejectTable.SPARED;
-        }
-        return reason == RejectReason.UNKNOWN_ENUM_VALUE && quote.hasResults()
-                ? ApiError.unprocessable(
-                                "UNSUPPORTED",
-                                "report_levels and skip_crossing need encoding version 11: ask the operator")
-                        .error()
+        return reason == RejectReason.EXPIRED_COMMAND && quote.levels().isEmpty()
+                ? RejectTable.SPARED
                 : RejectTable.of(reason);
     }
 

@@ -1,18 +1,13 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import io.unidatum.exchange.protocol.EncodingVersions;
-import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.order.CancelOrderDecoder;
-import io.unidatum.exchange.sbe.order.FirmMassCancelDecoder;
 import io.unidatum.exchange.sbe.order.KillSwitchDecoder;
-import io.unidatum.exchange.sbe.order.MassCancelDecoder;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,21 +15,11 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Turns the time of a request into the validUntil of its commands. Cluster time may differ from real time by hours, so
  * only the request's age is carried over. Thread safe.
- *
- * <p>From encoding version 12 on, the state machine decides whether a command is late. An older cluster uses validUntil
- * both as the deadline and as the time until which it remembers the request. For such a cluster, validUntil is set to
- * the end of the retry period, and this class decides whether the command is late.
  */
 public final class CommandDeadlines {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int BLOCK_LENGTH = MessageHeaderDecoder.blockLengthEncodingOffset();
     private static final int VALID_UNTIL = BLOCK + CommandHeaderDecoder.validUntilEncodingOffset();
-
-    /**
-     * The order id of the cancel with which BinaryClient occupies an order's request id. If that cancel were stored
-     * after the order had been forgotten, the client would conclude that the order was never executed.
-     */
-    private static final long TOMBSTONE = Long.MAX_VALUE;
 
     /** The cluster refuses a deadline more than 30 s ahead, and this gateway only estimates its time. */
     private static final long MAX_LIFE_MS = 28_000;
@@ -51,26 +36,17 @@ public final class CommandDeadlines {
     private final LongSupplier clusterTimeNs;
     private final LongSupplier clusterAheadMs;
     private final LongSupplier lastJumpNs;
-    private final IntSupplier encodingVersion;
 
     CommandDeadlines(
-            final LongSupplier clusterTimeNs,
-            final LongSupplier clusterAheadMs,
-            final LongSupplier lastJumpNs,
-            final IntSupplier encodingVersion) {
+            final LongSupplier clusterTimeNs, final LongSupplier clusterAheadMs, final LongSupplier lastJumpNs) {
         this.clusterTimeNs = clusterTimeNs;
         this.clusterAheadMs = clusterAheadMs;
         this.lastJumpNs = lastJumpNs;
-        this.encodingVersion = encodingVersion;
     }
 
     /** Returns the validUntil of a command that must not be executed after its deadline. */
     long ofOrder(final RequestTime time) {
-        final long nowMs = System.currentTimeMillis();
-        if (isEnforcedByCluster()) {
-            return window(time, nowMs);
-        }
-        return time.isLate(nowMs) ? ValidUntil.REPLAY_ONLY : endOfMemoryNs();
+        return window(time, System.currentTimeMillis());
     }
 
     /** As {@link #ofOrder(RequestTime)}, but returns a validUntil that was fixed before if its deadline is earlier. */
@@ -81,12 +57,12 @@ public final class CommandDeadlines {
 
     /** Returns the validUntil of a command that is executed however late it is. */
     long ofCancel(final RequestTime time) {
-        return isEnforcedByCluster() ? cancelWindow(time.ofCancels()) : endOfMemoryNs();
+        return cancelWindow(time.ofCancels());
     }
 
     /** Whether a cancel must leave an order open that was accepted at the given cluster time. */
     boolean spares(final RequestTime time, final long acceptedNs) {
-        return acceptedNs > ValidUntil.cutoffNs(cancelWindow(time.ofCancels()));
+        return acceptedNs > ValidUntil.cutoffNs(ofCancel(time));
     }
 
     private long window(final RequestTime time, final long nowMs) {
@@ -120,8 +96,7 @@ public final class CommandDeadlines {
 
     /**
      * Keeps a cancel from the binary port from counting as older than the connection's earlier commands, as
-     * {@link ConnectionOrder} does for requests. Then {@linkplain #adaptToCluster adapts} the command. Does not
-     * allocate.
+     * {@link ConnectionOrder} does for requests. Does not allocate.
      *
      * @param latestNs the result for the connection's previous command, or 0.
      */
@@ -130,32 +105,7 @@ public final class CommandDeadlines {
         if (validUntil < latestNs && maySpare(command, offset)) {
             validUntil(command, offset, latestNs);
         }
-        adaptToCluster(command, offset);
         return Math.max(latestNs, Math.min(validUntil, clusterTimeNs.getAsLong()));
-    }
-
-    /**
-     * Changes a cancel's validUntil so that a cluster without cut-offs cancels at least the same orders as a newer one.
-     */
-    void adaptToCluster(final MutableDirectBuffer command, final int offset) {
-        final long validUntil = validUntil(command, offset);
-        if (encodingVersion.getAsInt() >= EncodingVersions.CUTOFFS || validUntil == ValidUntil.REPLAY_ONLY) {
-            return;
-        }
-        if (!isEnforcedByCluster()) {
-            // A mass cancel stays expired, because it may be a forgotten copy and would end all newer orders.
-            if (isCancelOrder(command, offset)
-                    && validUntil < clusterTimeNs.getAsLong()
-                    && orderId(command, offset) != TOMBSTONE) {
-                validUntil(command, offset, endOfMemoryNs());
-            }
-        } else if (maySpare(command, offset)) {
-            // Version 12 spares the orders accepted after the stated time, but reports that only for a mass cancel.
-            final long cutoffNs = ValidUntil.cutoffNs(validUntil);
-            final boolean spares = isMassCancel(command, offset) && cutoffNs < clusterTimeNs.getAsLong();
-            final long timeNs = spares ? cutoffNs : ValidUntil.deadlineNs(validUntil);
-            validUntil(command, offset, ValidUntil.window(TimeUnit.NANOSECONDS.toMillis(timeNs), 0, spares));
-        }
     }
 
     /**
@@ -167,11 +117,6 @@ public final class CommandDeadlines {
                 ? orderId(command, offset) == 0
                 : RiskReduction.isCancel(command, offset)
                         && templateId(command, offset) != KillSwitchDecoder.TEMPLATE_ID;
-    }
-
-    private static boolean isMassCancel(final DirectBuffer command, final int offset) {
-        final int templateId = templateId(command, offset);
-        return templateId == MassCancelDecoder.TEMPLATE_ID || templateId == FirmMassCancelDecoder.TEMPLATE_ID;
     }
 
     /** A truncated cancel is left for the cluster to reject. */
@@ -205,13 +150,5 @@ public final class CommandDeadlines {
         }
         final long slowingMs = aheadMs > IN_STEP_MS ? (nowMs - time.epochMs()) / SLEW_DIVISOR : 0;
         return time.epochMs() + aheadMs + slowingMs;
-    }
-
-    private boolean isEnforcedByCluster() {
-        return encodingVersion.getAsInt() >= EncodingVersions.DEADLINES;
-    }
-
-    private long endOfMemoryNs() {
-        return clusterTimeNs.getAsLong() + ProtocolLimits.RETRY_PERIOD_NS;
     }
 }

@@ -8,7 +8,6 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandOrigin.Source;
@@ -17,7 +16,6 @@ import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.RiskReduction;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,8 +45,6 @@ public final class CommandSender {
     private final long leaderTimeoutNs;
     private final RoundTrips roundTrips;
     private final BooleanSupplier isVersionServed;
-    private final ClusterVersion version;
-    private final MinNotionalRule minNotional;
     private final CommandDeadlines deadlines;
 
     /**
@@ -67,16 +63,13 @@ public final class CommandSender {
             final Duration timeout,
             final Duration leaderTimeout,
             final RoundTrips roundTrips,
-            final BooleanSupplier isVersionServed,
-            final ClusterVersion version) {
+            final BooleanSupplier isVersionServed) {
         this.isVersionServed = isVersionServed;
         this.client = client;
         this.admission = admission;
         this.window = window;
-        this.version = version;
-        this.minNotional = new MinNotionalRule(version);
-        this.deadlines = new CommandDeadlines(
-                client::clusterTimeNs, client::clusterTimeAheadMs, client::lastTimeJumpNs, version::encodingVersion);
+        this.deadlines =
+                new CommandDeadlines(client::clusterTimeNs, client::clusterTimeAheadMs, client::lastTimeJumpNs);
         this.roundTrips = roundTrips;
         this.leaderTimeoutNs = leaderTimeout.toNanos();
         this.timeoutNs = timeout.toNanos();
@@ -131,20 +124,13 @@ public final class CommandSender {
                 .toList();
     }
 
-    /**
-     * Checks whether the cluster would accept a command. Fails with an {@link ApiException} if there is no response.
-     *
-     * @param orders the number of orders to charge to the limit on tests.
-     */
+    /** Checks whether the cluster would accept a command. Fails with an {@link ApiException} without a response. */
     CompletableFuture<OrderVerdict> test(
-            final Caller caller, final int orders, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
+            final Caller caller, final Function<EncodedCommand.Header, EncodedCommand> encoding) {
         final CommandOrigin origin = new CommandOrigin(caller, GatewayRequestId.random(), 0, Source.TEST);
-        final EncodedCommand.Header header = header(origin, Access.TRADE, orders);
+        final EncodedCommand.Header header = header(origin, Access.TRADE, 1);
         admit(header, OrderAdmission.NO_FINGERPRINT, null);
         final EncodedCommand command = encoding.apply(header);
-        if (minNotional.refuses(command.buffer(), 0)) {
-            return CompletableFuture.completedFuture(OrderVerdict.rejected(RejectReason.ORDER_TOO_SMALL));
-        }
         if (isWithoutLeader()) {
             return CompletableFuture.failedFuture(noLeader());
         }
@@ -184,12 +170,6 @@ public final class CommandSender {
         for (final EncodedCommand command : commands) {
             final Outcome outcome = new Outcome(command.header().identity(), clientOrderId, roundTrips);
             results.add(outcome.future);
-            if (minNotional.refuses(command.buffer(), 0)) {
-                outcome.future.completeExceptionally(
-                        RejectTable.of(RejectReason.ORDER_TOO_SMALL).exception());
-                continue;
-            }
-            deadlines.adaptToCluster(command.buffer(), 0);
             reducesRisk &= RiskReduction.appliesTo(command.buffer(), 0);
             message.putBytes(length, command.buffer(), 0, command.length());
             length += command.length();
@@ -198,7 +178,7 @@ public final class CommandSender {
 
         if (isWithoutLeader() && !awaitsSession(commands)) {
             failAll(results, noLeader());
-        } else if (count > 0) {
+        } else {
             final long account = commands.get(0).header().origin().account();
             final Slots slots = window.tryTake(account, count, reducesRisk, false);
             if (offer(slots, message, 0, length, timeoutNs, outcomes, count) != AdmissionResult.ADMITTED) {
@@ -276,10 +256,6 @@ public final class CommandSender {
     /** Returns the estimated cluster time, in ns. */
     public long clusterTimeNs() {
         return client.clusterTimeNs();
-    }
-
-    public ClusterVersion version() {
-        return version;
     }
 
     /** Whether the cluster can be sent commands now. */

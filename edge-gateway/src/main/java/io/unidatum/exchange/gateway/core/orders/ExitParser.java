@@ -25,19 +25,19 @@ public final class ExitParser {
     }
 
     /** Returns the zero, one or two exits of an entry that was parsed from the same JSON object. */
-    public static List<OrderSpec> parse(final ObjectNode order, final OrderSpec entry, final ClusterVersion version) {
+    public static List<OrderSpec> parse(final ObjectNode order, final OrderSpec entry, final boolean keepsEveryStop) {
         if (!hasExits(order)) {
             return List.of();
         }
         return Stream.of(TAKE_PROFIT, STOP_LOSS)
                 .filter(field -> Fields.isGiven(order, field))
-                .map(field -> exit(order.get(field), field, entry, version)
+                .map(field -> exit(order.get(field), field, entry, keepsEveryStop)
                         .rejectingIfTriggered(Fields.flag(order, "reject_if_triggered")))
                 .toList();
     }
 
     private static OrderSpec exit(
-            final JsonNode given, final String field, final OrderSpec entry, final ClusterVersion version) {
+            final JsonNode given, final String field, final OrderSpec entry, final boolean keepsEveryStop) {
         final boolean isLoss = field.equals(STOP_LOSS);
         final String needed = isLoss ? "stop_price" : "price";
         final ObjectNode json = given instanceof ObjectNode object ? object : Json.object();
@@ -50,7 +50,7 @@ public final class ExitParser {
                     field + " must be an object such as {\"" + needed + "\": \"100\"}");
         }
         final SelfTradePrevention prevention = OrderEnums.prevention(json);
-        final boolean protects = isLoss && version.keepsEveryStop();
+        final boolean protects = isLoss && keepsEveryStop;
         final boolean isKept =
                 Fields.isGiven(json, "keep_on_disconnect") ? Fields.flag(json, "keep_on_disconnect") : protects;
         // Exits inherit this flag, because cancelling them on disconnect would also cancel the entry.

@@ -323,20 +323,10 @@ public final class IdempotentOrders {
     }
 
     /**
-     * Rejects a stop order that would trigger immediately, if the cluster's encoding version lacks that check. A retry
-     * of an order that was accepted before the market reached its stop price returns that order instead.
+     * Checks the stop of an OCO pair. Unlike a cluster reject, this one is not cached, so a retry can succeed once the
+     * price moves. A retry of a pair that was accepted before the market reached its stop price returns that pair.
      *
-     * @return null if the order is to be placed, else the earlier one.
-     */
-    public CompletableFuture<Outcome> checkStop(final Request request, final OrderSpec order) {
-        return !entry.version().checksTriggers() && isReached(order)
-                ? requireAcceptedInTime(request, placement(order))
-                : CompletableFuture.completedFuture(null);
-    }
-
-    /**
-     * Checks the stop of an OCO pair, whatever the cluster's version. Unlike a cluster reject, this one is not cached,
-     * so a retry can succeed once the price moves.
+     * @return null if the pair is to be placed, else the earlier one.
      */
     public CompletableFuture<Outcome> checkStop(final Request request, final OrderListRequest list) {
         return list.type() == ListType.OCO && list.orders().stream().anyMatch(this::isReached)
@@ -344,10 +334,9 @@ public final class IdempotentOrders {
                 : CompletableFuture.completedFuture(null);
     }
 
-    /** Runs the stop check and returns the order, with its quantity computed if it is a sale by amount. */
-    public CompletableFuture<OrderSpec> check(final Request request, final OrderSpec order) {
-        return checkStop(request, order)
-                .thenCompose(known -> sales.sized(request.caller().account(), order));
+    /** Returns the order, with its quantity computed if it is a sale by amount. */
+    public CompletableFuture<OrderSpec> sized(final Request request, final OrderSpec order) {
+        return sales.sized(request.caller().account(), order);
     }
 
     private boolean isReached(final OrderSpec order) {
@@ -361,24 +350,21 @@ public final class IdempotentOrders {
                 throw CommandSender.inDoubt(placement.clientOrderId());
             }
             if (!hasEffect(found)) {
-                throw ApiError.badRequest(
-                        placement.isList() ? "INVALID_OCO" : "WOULD_TRIGGER",
-                        "the last price has reached the stop price already");
+                throw ApiError.badRequest("INVALID_OCO", "the last price has reached the stop price already");
             }
             return Outcome.repeated(found);
         });
     }
 
     /**
-     * Returns a list's idempotency key. A plain pair keeps the format of older gateways, unless it has a list id that
-     * is sent to the cluster and is not covered by that format.
+     * Returns a list's idempotency key. A plain pair has a format of its own, which gateways of 0.6.0 use too,
+     * unless it has a list id that the format does not cover.
      */
     public String keyOf(final OrderListRequest list) {
         final OrderSpec limit = list.first();
         final OrderSpec stop = list.last();
         final String name = list.clientListId();
-        if (!list.isPlainPair()
-                || entry.version().supportsLists() && !name.isEmpty() && !name.equals(limit.clientOrderId())) {
+        if (!list.isPlainPair() || !name.isEmpty() && !name.equals(limit.clientOrderId())) {
             return list.orders().stream()
                     .map(this::keyOf)
                     .collect(Collectors.joining("\n", list.type() + " " + name + '\n', ""));

@@ -7,7 +7,6 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.sbe.common.ListType;
-import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,6 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
                 Stream.concat(Stream.of(order), exits.stream()).toList();
         return sender.test(
                         caller,
-                        1,
                         header -> exits.isEmpty()
                                 ? EncodedCommand.newOrder(header, order)
                                 : EncodedCommand.list(header, new OrderListRequest(ListType.BRACKET, "", all)))
@@ -33,20 +31,6 @@ record OrderDryRuns(CommandSender sender, ReadModel readModel) {
                         caller.account(), verdict.lastSequence(), OrderEntry.VIEW_WAIT, view -> new OrderPreview(
                                         order, verdict, view, caller.account())
                                 .outcome()));
-    }
-
-    /**
-     * Validates a replacement order. The check passes if the old order is not open, because the subsequent cancel
-     * reports that error.
-     */
-    CompletableFuture<Void> checkReplacement(final Caller caller, final OrderRef old, final OrderSpec order) {
-        final Cancellation cancellation = new Cancellation(old, OrderStatus.NULL_VAL);
-        return sender.test(caller, 0, header -> EncodedCommand.replace(header, cancellation, order))
-                .thenAccept(verdict -> {
-                    if (verdict.rejectReason() != RejectReason.UNKNOWN_ORDER) {
-                        requireAccepted(verdict);
-                    }
-                });
     }
 
     private static OrderVerdict requireAccepted(final OrderVerdict verdict) {

@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
  */
 public final class OrderEntry {
     /**
-     * The least time for which the cluster remembers a request, and thus the lifetime of an Idempotency-Key. From
-     * encoding version 12 on, it starts at the request's deadline, so a retry that is made within it may be delayed.
+     * The least time for which the cluster remembers a request, and thus the lifetime of an Idempotency-Key. It
+     * starts at the request's deadline, so a retry that is made within it may be delayed.
      */
     public static final Duration DEDUPLICATION_WINDOW = Duration.ofNanos(ProtocolLimits.RETRY_PERIOD_NS);
 
@@ -57,8 +57,8 @@ public final class OrderEntry {
         this.admission = admission;
         this.sender = sender;
         this.readModel = readModel;
-        this.adapter = new OrderAdapter(sender.version(), instruments);
-        this.readBack = new OrderReadBack(readModel, orders, new AcceptedOrders(instruments), sender.version());
+        this.adapter = new OrderAdapter(readModel);
+        this.readBack = new OrderReadBack(readModel, orders, new AcceptedOrders(instruments));
         this.dryRuns = new OrderDryRuns(sender, readModel);
     }
 
@@ -69,7 +69,10 @@ public final class OrderEntry {
 
     /** Places a plain OCO pair, which gets no list id, and returns the limit order and the stop order. */
     public CompletableFuture<List<PlacedOrder>> placePair(final CommandOrigin origin, final OrderListRequest pair) {
-        return submitPair(origin, pair).thenCompose(sent -> sent.orders().get());
+        return sender.send(
+                        EncodedCommand.oco(orderHeader(origin), adapter.pair(pair)),
+                        pair.first().clientOrderId())
+                .thenCompose(result -> readBack.ofPair(pair, result));
     }
 
     /** Places an order list, and returns the orders in list order. */
@@ -84,29 +87,22 @@ public final class OrderEntry {
     CompletableFuture<Submission> submitReplacement(
             final CommandOrigin origin, final Cancellation old, final OrderSpec order) {
         return sender.send(
-                        EncodedCommand.replace(orderHeader(origin), old, adapter.order(order)), order.clientOrderId())
+                        EncodedCommand.replace(orderHeader(origin), old, OrderAdapter.checked(order)),
+                        order.clientOrderId())
                 .thenApply(result -> submissionOf(order, result));
     }
 
     CompletableFuture<Submission> submitList(final CommandOrigin origin, final OrderListRequest list) {
-        if (adapter.mustSendAsPair(list)) {
-            return submitPair(origin, list);
-        }
+        list.orders().forEach(OrderAdapter::checked);
         return sender.send(
                         EncodedCommand.list(orderHeader(origin), list),
                         list.first().clientOrderId())
                 .thenApply(result -> new Submission(Receipt.of(result), () -> readBack.ofList(list, result)));
     }
 
-    private CompletableFuture<Submission> submitPair(final CommandOrigin origin, final OrderListRequest pair) {
-        return sender.send(
-                        EncodedCommand.oco(orderHeader(origin), adapter.pair(pair)),
-                        pair.first().clientOrderId())
-                .thenApply(result -> new Submission(Receipt.of(result), () -> readBack.ofPair(pair, result)));
-    }
-
     private CompletableFuture<CommandResult> sendOrder(final CommandOrigin origin, final OrderSpec order) {
-        return sender.send(EncodedCommand.newOrder(orderHeader(origin), adapter.order(order)), order.clientOrderId());
+        return sender.send(
+                EncodedCommand.newOrder(orderHeader(origin), OrderAdapter.checked(order)), order.clientOrderId());
     }
 
     private Submission submissionOf(final OrderSpec order, final CommandResult result) {
@@ -236,13 +232,9 @@ public final class OrderEntry {
     /** Previews an order with its exits without placing it. Returns the REST response, or fails as the order would. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final OrderSpec order, final List<OrderSpec> exits) {
         return dryRuns.preview(
-                caller, adapter.order(order), exits.stream().map(adapter::order).toList());
-    }
-
-    /** Validates a replacement without executing it, treating the old order's hold as released. */
-    public CompletableFuture<Void> checkReplacement(
-            final Caller caller, final OrderRef replaced, final OrderSpec order) {
-        return dryRuns.checkReplacement(caller, replaced, adapter.order(order));
+                caller,
+                OrderAdapter.checked(order),
+                exits.stream().map(OrderAdapter::checked).toList());
     }
 
     /**
@@ -275,8 +267,8 @@ public final class OrderEntry {
 
     /** Returns the number of seconds after which the cluster has forgotten a request that it has just answered. */
     int secondsRemembered(final CommandOrigin origin) {
-        final long windowMs = version().supportsDeadlines() ? origin.time().windowMs() : 0;
-        return (int) DEDUPLICATION_WINDOW.plusMillis(windowMs + 999).toSeconds();
+        return (int)
+                DEDUPLICATION_WINDOW.plusMillis(origin.time().windowMs() + 999).toSeconds();
     }
 
     /** Converts a recent cluster time to real time, in ns, so that it can be compared with a client's. */
@@ -289,7 +281,8 @@ public final class OrderEntry {
         return sender.clusterTimeNs();
     }
 
-    public ClusterVersion version() {
-        return sender.version();
+    /** Whether every stop waits for liquidity, and a stop can shrink without being persistent. */
+    public boolean keepsEveryStop() {
+        return readModel.hasSafeguards();
     }
 }

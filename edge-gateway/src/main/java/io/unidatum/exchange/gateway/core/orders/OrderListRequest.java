@@ -41,7 +41,7 @@ public record OrderListRequest(ListType type, String clientListId, List<OrderSpe
 
     /**
      * Whether the NewOco command can express the list. That is a limit order and a stop that share all terms but their
-     * prices and ids. Clusters below encoding version 7 take no other list.
+     * prices and ids.
      */
     boolean isPlainPair() {
         final OrderSpec limit = first();

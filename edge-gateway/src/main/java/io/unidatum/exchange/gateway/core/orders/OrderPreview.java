@@ -92,16 +92,13 @@ final class OrderPreview {
     }
 
     private boolean isTriggered() {
-        final boolean isLetIn = hasLastingStops()
-                ? instrument.status() == InstrumentStatus.OPEN
-                : OrderTypes.acceptsTriggeredOrders(instrument.status());
-        return isLetIn && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
+        return instrument.status() == InstrumentStatus.OPEN
+                && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
     }
 
     /** Whether a conditional order would trigger on arrival and enter the book of a running auction. */
     private boolean entersAuction() {
         return instrument.status() == InstrumentStatus.AUCTION
-                && view.encodingVersion() >= EncodingVersions.GROUPS
                 && order.timeInForce() != TimeInForce.FOK
                 && hasReached(order, verdict.stopPrice(), instrument.lastPrice());
     }
@@ -139,7 +136,7 @@ final class OrderPreview {
     /** Whether the part of the order that does not trade at once stays open. */
     private boolean staysOpen(final PreviewFill fill) {
         if (fill.meetsCollar()) {
-            return isConditional && hasLastingStops();
+            return isConditional;
         }
         return waits || mayRest || isLastingStop() && !OrderTermRules.isImmediate(order.timeInForce());
     }
@@ -154,10 +151,6 @@ final class OrderPreview {
         return view.encodingVersion() >= EncodingVersions.SAFEGUARDS
                 ? OrderTypes.stopsLoss(order.type())
                 : order.persistent();
-    }
-
-    private boolean hasLastingStops() {
-        return view.encodingVersion() >= EncodingVersions.LASTING_STOPS;
     }
 
     /** Returns a fraction of a value, rounded down. */

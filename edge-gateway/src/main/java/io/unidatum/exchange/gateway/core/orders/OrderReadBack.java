@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  *
  * <p>If the command was rejected, the result fails with an {@link ApiException}.
  */
-record OrderReadBack(ReadModel readModel, OrderFinder orders, AcceptedOrders accepted, ClusterVersion version) {
+record OrderReadBack(ReadModel readModel, OrderFinder orders, AcceptedOrders accepted) {
     CompletableFuture<PlacedOrder> ofOrder(final OrderSpec order, final CommandResult result) {
         return result.accepted() ? committed(() -> accepted.ofRequest(order, result), result) : rejected(result);
     }
@@ -71,11 +71,9 @@ record OrderReadBack(ReadModel readModel, OrderFinder orders, AcceptedOrders acc
 
     /** Returns the order after a cancel or an amendment. */
     CompletableFuture<PlacedOrder> ofChange(final OrderRef target, final CommandResult result) {
-        if (result.rejectReason() == RejectReason.UNSUPPORTED && version.supportsLists()) {
+        if (result.rejectReason() == RejectReason.UNSUPPORTED) {
             return CompletableFuture.failedFuture(ApiError.unsupported(
-                    version.supportsLastingStops()
-                            ? "this order is linked: only the prices of exits and shrinking pairs can be amended"
-                            : "this order is linked to another and cannot be amended"));
+                    "this order is linked: only the prices of exits and shrinking pairs can be amended"));
         }
         if (result.rejectReason() == RejectReason.UNKNOWN_ORDER) {
             return orders.closedOrder(result.account(), target.orderId(), target.clientOrderId())

@@ -34,7 +34,7 @@ public record PlacementRequest(
         return !isList() && first.side() == Side.SELL && first.quoteAmount() != 0;
     }
 
-    /** Whether existing orders have this request's client ids. Older clusters store no id for a list. */
+    /** Whether existing orders have this request's client ids. A plain pair may be stored without a list id. */
     boolean hasIdsOf(final List<OrderRecord> existing) {
         return allMatch(existing, (order, known) -> {
             final String listId = known.list().clientId();

@@ -10,7 +10,6 @@ import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
@@ -72,12 +71,9 @@ final class PreviewBook implements MatchListener<BookOrder> {
         final BookOrder taker = new BookOrder();
         taker.open(side, worstTicks, lots, firm);
         taker.prevention(prevention(selfTrade));
-        final long maxSteps = view.encodingVersion() >= EncodingVersions.DEADLINES
-                ? ProtocolLimits.MAX_ORDERS_SEARCHED
-                : Long.MAX_VALUE;
         if (isWhole
-                && !book.canFill(taker, worstTicks, maxSteps)
-                && (hasOwn || !book.offersUnguarded(taker, worstTicks, maxSteps))) {
+                && !book.canFill(taker, worstTicks, ProtocolLimits.MAX_ORDERS_SEARCHED)
+                && (hasOwn || !book.offersUnguarded(taker, worstTicks, ProtocolLimits.MAX_ORDERS_SEARCHED))) {
             return PreviewFill.none(lots * instrument.lotSize(), true);
         }
         final Placement placement = book.match(taker, worstTicks);

@@ -36,11 +36,9 @@ final class UndeliveredEvents {
               WHERE order_id = CASE WHEN t.maker THEN t.maker_order_id ELSE t.taker_order_id END)
             FROM %s t JOIN instruments USING (instrument_id)""";
 
-    /** The texts are read through JSON, because an older ledger adapter has not added their columns. */
     private static final String DEPOSITS = """
             SELECT d.*, encode(deposit_id, 'hex') AS id, name,
-              coalesce(to_jsonb(d) ->> 'reference', '') AS its_reference,
-              coalesce(to_jsonb(d) ->> 'label', '') AS its_label
+              coalesce(d.reference, '') AS its_reference, coalesce(d.label, '') AS its_label
             FROM deposits d JOIN assets USING (asset_id)
             WHERE account_id = ? AND d.sequence > ? ORDER BY d.sequence LIMIT ?""";
 
@@ -50,13 +48,13 @@ final class UndeliveredEvents {
             SELECT step.*, name FROM (SELECT ?::bigint AS id, ?::bigint AS after, ? AS page) owner CROSS JOIN LATERAL (
               (SELECT withdrawal_id, account_id, asset_id, amount, fee, address, requested_at,
                   requested_sequence AS sequence, 1 AS state, '' AS transaction_id, '' AS reason, requested_at AS time,
-                  coalesce(to_jsonb(w) ->> 'beneficiary', '') AS beneficiary, '' AS reference
+                  coalesce(beneficiary, '') AS beneficiary, '' AS reference
                 FROM withdrawals w WHERE account_id = ANY (ARRAY[owner.id]) AND withdrawal_id >= $first
                 ORDER BY account_id, withdrawal_id LIMIT page)
               UNION ALL
               (SELECT withdrawal_id, account_id, asset_id, amount, fee, address, requested_at,
                   ended_sequence, state, coalesce(encode(transaction_id, 'hex'), ''), coalesce(reason, ''), ended_at,
-                  coalesce(to_jsonb(w) ->> 'beneficiary', ''), coalesce(to_jsonb(w) ->> 'reference', '')
+                  coalesce(beneficiary, ''), coalesce(reference, '')
                 FROM withdrawals w WHERE account_id = ANY (ARRAY[owner.id]) AND ended_sequence > after
                 ORDER BY account_id, ended_sequence LIMIT page)) step
             JOIN assets USING (asset_id)

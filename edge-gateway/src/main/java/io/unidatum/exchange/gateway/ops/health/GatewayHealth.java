@@ -87,7 +87,7 @@ public record GatewayHealth(
      * The gateway itself.
      *
      * @param lastAnswerMs the age of the cluster's last response, or -1 without one.
-     * @param knownEncodingVersion the newest that its build supports; null if an older gateway reports.
+     * @param knownEncodingVersion the newest that its build supports.
      */
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     public record Gateway(
@@ -100,14 +100,14 @@ public record GatewayHealth(
             String binaryPort,
             int binarySessions,
             ReadModel readModel,
-            Integer knownEncodingVersion,
+            int knownEncodingVersion,
             HeapHealth heap) {}
 
     /**
      * The gateway's view of orders and balances.
      *
      * @param members the members whose archives it can replay.
-     * @param live whether it receives the journal live from the leader; null if an older gateway reports.
+     * @param live whether it receives the journal live from the leader.
      */
     @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
     public record ReadModel(
@@ -116,7 +116,7 @@ public record GatewayHealth(
             long lagEvents,
             long lagBytes,
             List<Integer> members,
-            Boolean live,
+            boolean live,
             String problem) {}
 
     /**

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.protocol.binary;
 import io.unidatum.exchange.gateway.core.orders.AdmissionResult;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
 import io.unidatum.exchange.gateway.core.orders.LevelResults;
-import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.QuoteSummary;
@@ -25,7 +24,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class BinaryCommandHandler {
     private final BinaryVerticle server;
     private final CommandSender sender;
-    private final MinNotionalRule minNotional;
     private final ReadModel readModel;
     private final ResponseQueue responses;
     private final BinaryCounters counters;
@@ -47,7 +45,7 @@ final class BinaryCommandHandler {
             final int maxInFlight) {
         this.server = server;
         this.sender = parts.sender();
-        this.minNotional = parts.minNotional();
+
         this.readModel = parts.core().readModel();
         this.responses = responses;
         this.counters = counters;
@@ -165,16 +163,12 @@ final class BinaryCommandHandler {
                     hasHeader ? CommandGate.requestIdLow(buffer, offset) : 0);
             return true;
         }
-        // A cluster that takes numbered commands checks the minimum value itself.
-        final int kept = isNumbered || gate.orders() == 0 ? length : withoutTooSmall(session, buffer, offset, length);
-        if (kept > 0) {
-            final RejectCode invalid =
-                    isNumbered ? envelope.check(CommandGate.templateId(buffer, offset)) : RejectCode.NULL_VAL;
-            final RejectCode refused =
-                    invalid == RejectCode.NULL_VAL ? submit(session, buffer, offset, kept, isNumbered) : invalid;
-            if (refused != RejectCode.NULL_VAL) {
-                rejectAll(session, buffer, offset, kept, refused);
-            }
+        final RejectCode invalid =
+                isNumbered ? envelope.check(CommandGate.templateId(buffer, offset)) : RejectCode.NULL_VAL;
+        final RejectCode refused =
+                invalid == RejectCode.NULL_VAL ? submit(session, buffer, offset, length, isNumbered) : invalid;
+        if (refused != RejectCode.NULL_VAL) {
+            rejectAll(session, buffer, offset, length, refused);
         }
         return true;
     }
@@ -195,48 +189,6 @@ final class BinaryCommandHandler {
         } else {
             return false;
         }
-        return true;
-    }
-
-    /**
-     * Rejects and removes each order below the minimum value. Returns the remaining message length, or 0 if nothing
-     * remains.
-     */
-    private int withoutTooSmall(
-            final BinarySession session, final UnsafeBuffer buffer, final int offset, final int length) {
-        if (CommandGate.templateId(buffer, offset) != BatchDecoder.TEMPLATE_ID) {
-            return isTooSmall(session, buffer, offset) ? 0 : length;
-        }
-        final int end = offset + length;
-        int to = CommandGate.firstInner(offset);
-        int kept = 0;
-        int from = to;
-        while (from < end) {
-            final int innerLength = CommandGate.innerLength(buffer, from);
-            if (!isTooSmall(session, buffer, from)) {
-                if (to != from) {
-                    buffer.putBytes(to, buffer, from, innerLength);
-                }
-                to += innerLength;
-                kept++;
-            }
-            from += innerLength;
-        }
-        if (to == end) {
-            return length;
-        }
-        CommandGate.count(buffer, offset, kept);
-        return gate.inspect(buffer, offset, to - offset) == RejectCode.NULL_VAL ? to - offset : 0;
-    }
-
-    private boolean isTooSmall(final BinarySession session, final UnsafeBuffer buffer, final int offset) {
-        if (!minNotional.refuses(buffer, offset)) {
-            return false;
-        }
-        session.rejectTooSmall(
-                CommandGate.templateId(buffer, offset),
-                CommandGate.requestIdHigh(buffer, offset),
-                CommandGate.requestIdLow(buffer, offset));
         return true;
     }
 

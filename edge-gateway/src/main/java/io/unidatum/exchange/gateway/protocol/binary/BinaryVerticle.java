@@ -8,7 +8,6 @@ import io.unidatum.exchange.gateway.core.auth.TestAccounts;
 import io.unidatum.exchange.gateway.core.auth.TrustedProxies;
 import io.unidatum.exchange.gateway.core.connection.LogicalConnections;
 import io.unidatum.exchange.gateway.core.orders.CommandSender;
-import io.unidatum.exchange.gateway.core.orders.MinNotionalRule;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.ReadModelStatus;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
@@ -93,7 +92,7 @@ public final class BinaryVerticle extends VerticleBase {
             KeyCheck keys,
             TestAccounts testAccounts,
             CommandSender sender,
-            MinNotionalRule minNotional,
+
             LogicalConnections connections,
             Supplier<Context> connectionsLoop,
             MarketDataSessions.Parts marketData,

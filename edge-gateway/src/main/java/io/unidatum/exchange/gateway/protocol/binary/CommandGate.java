@@ -147,11 +147,6 @@ final class CommandGate {
         buffer.putLong(header + CommandHeaderDecoder.requestIdLowEncodingOffset(), low, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Sets a batch's command count. */
-    static void count(final MutableDirectBuffer buffer, final int offset, final int commands) {
-        buffer.putShort(offset + BLOCK + BatchDecoder.countEncodingOffset(), (short) commands, ByteOrder.LITTLE_ENDIAN);
-    }
-
     /** Overwrites the client-supplied identity fields with the authenticated ones. */
     static void stamp(
             final MutableDirectBuffer buffer,

@@ -74,7 +74,7 @@ public final class OrderService {
      */
     public CompletableFuture<Response> place(final CommandOrigin origin, final ObjectNode order) {
         final OrderSpec request = parser.parseOrder(order);
-        final List<OrderSpec> exits = ExitParser.parse(order, request, entry.version());
+        final List<OrderSpec> exits = ExitParser.parse(order, request, entry.keepsEveryStop());
         return withConnection(origin, checked -> place(checked, request, exits));
     }
 
@@ -96,7 +96,7 @@ public final class OrderService {
     /** Previews an order without placing it. */
     public CompletableFuture<ObjectNode> test(final Caller caller, final ObjectNode order) {
         final OrderSpec request = parser.parseOrder(order);
-        return entry.test(caller, request, ExitParser.parse(order, request, entry.version()));
+        return entry.test(caller, request, ExitParser.parse(order, request, entry.keepsEveryStop()));
     }
 
     /** Places an OCO pair. */

@@ -25,7 +25,6 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,17 +46,14 @@ public final class PeopleRoutes {
     private final Authenticator authenticator;
     private final ReadModel readModel;
     private final AddressEntries entries;
-    private final BooleanSupplier hasSpendingLimits;
 
     public PeopleRoutes(
             final AccountsClient people,
             final Authenticator authenticator,
             final ReadModel readModel,
-            final Destinations destinations,
-            final BooleanSupplier hasSpendingLimits) {
+            final Destinations destinations) {
         this.readModel = readModel;
         this.entries = new AddressEntries(destinations);
-        this.hasSpendingLimits = hasSpendingLimits;
         this.people = people;
         this.sessions = authenticator.sessions();
         this.authenticator = authenticator;
@@ -92,7 +88,6 @@ public final class PeopleRoutes {
         final Future<ObjectNode> response;
         try {
             final ObjectNode body = body(ctx, route);
-            checkSpendingLimits(body.path("spending_limits"));
             response = switch (route.operation()) {
                 case "GET " -> people.isServed() ? forward(ctx, route, body) : Future.succeededFuture(loginDisabled());
                 case "GET session" -> Future.succeededFuture(session(ctx.request()));
@@ -134,18 +129,6 @@ public final class PeopleRoutes {
             }
         }
         return body;
-    }
-
-    /**
-     * Rejects spending limits until the cluster enables them. An older accounts service would create the key without
-     * them.
-     */
-    private void checkSpendingLimits(final JsonNode limits) {
-        final boolean isNone = limits.isMissingNode() || limits.isNull() || limits.isArray() && limits.isEmpty();
-        if (!isNone && !hasSpendingLimits.getAsBoolean()) {
-            throw ApiError.badRequest(
-                    "INVALID_SPENDING_LIMITS", "this exchange has not switched spending limits on yet");
-        }
     }
 
     private static ObjectNode loginDisabled() {

@@ -20,7 +20,6 @@ public final class Endpoints {
     private final List<Route> routes = new ArrayList<>();
     private final MountedApi mounted;
     private final FirmEndpoints firms;
-    private final LateCancels late;
 
     /** Builds the routes. {@code mounted} is an additional API on the same port, or null. */
     public Endpoints(
@@ -34,7 +33,6 @@ public final class Endpoints {
             final MountedApi mounted) {
         this.mounted = mounted;
         this.firms = new FirmEndpoints(core);
-        this.late = new LateCancels(core);
         // Routes are tried in this order.
         addOrders(new OrderEndpoints(core, orders));
         get("/health", health::health);
@@ -97,7 +95,7 @@ public final class Endpoints {
         post("/api/v1/orders/oco", orders::placeOco, OrderParser.OCO_FIELDS);
         routes.add(new Route(HttpMethod.POST, "/api/v1/orders/batch", orders::batch)
                 .withBody(BodyFields.BATCH)
-                .evenIfLate(late::inBatch));
+                .evenIfLate(LateCancels::inBatch));
         getOfFirm(all, orders::list, SpanParameters.and("status", "symbol", "client_order_id", MIN_SEQUENCE));
         routes.add(new Route(HttpMethod.PUT, all, orders::amendNamed, "order_id", "client_order_id")
                 .withBody(BodyFields.AMENDMENT));
@@ -111,7 +109,7 @@ public final class Endpoints {
                         "side",
                         "all",
                         "firm")
-                .evenIfLate(late::ofOrders)));
+                .evenIfLate(request -> true)));
         getOfFirm(one, orders::get, MIN_SEQUENCE);
         put(one, orders::amend, BodyFields.AMENDMENT);
         routes.add(firms.orSubAccount(
@@ -123,10 +121,10 @@ public final class Endpoints {
             final String quotes = "/api/v1/quotes/" + symbol;
             routes.add(new Route(HttpMethod.PUT, quotes, risk::quote)
                     .withBody(BodyFields.QUOTE)
-                    .evenIfLate(late::ofQuotes));
+                    .evenIfLate(LateCancels::ofQuotes));
             getOfFirm(quotes, risk::quotes, MIN_SEQUENCE);
             routes.add(firms.orSubAccount(
-                    new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes).evenIfLate(late::ofQuotes)));
+                    new Route(HttpMethod.DELETE, quotes, risk::withdrawQuotes).evenIfLate(LateCancels::ofQuotes)));
         }
     }
 

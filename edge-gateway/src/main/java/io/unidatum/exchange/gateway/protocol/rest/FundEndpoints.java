@@ -91,12 +91,8 @@ final class FundEndpoints {
             final WithdrawalRequest withdrawal = form.normalise(rules);
             return destinations
                     .check(rules, withdrawal)
-                    .thenCompose(passed -> FundFacts.withdrawnAssetId(
-                            core.readModel(),
-                            origin.account(),
-                            core.readWait(),
-                            withdrawal.asset(),
-                            withdrawal.beneficiary()))
+                    .thenCompose(
+                            passed -> core.readModel().asset(origin.account(), withdrawal.asset(), core.readWait()))
                     .thenCompose(assetId -> guard.check(session, origin.requestId(), withdrawal, body)
                             .thenCompose(confirmed -> core.commands().withdraw(origin, assetId, withdrawal)))
                     .thenCompose(receipt -> created(origin.account(), withdrawal, receipt));

@@ -1,27 +1,23 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.RiskReducingJson;
 import java.util.function.Predicate;
 
 /**
  * Recognises the requests that are accepted although their signature is stale. An attacker could replay such a request,
- * so a mass cancel qualifies only if the cluster spares newer orders. Thread safe.
+ * but the cluster spares the orders that are newer than it. Stateless.
  */
-record LateCancels(Core core) {
-    boolean ofOrders(final ApiRequest request) {
-        return core.entry().version().supportsDeadlines() || isValidAnd(request, valid -> valid.orderInQuery() != null);
-    }
+final class LateCancels {
+    private LateCancels() {}
 
     /** The batch's other entries are rejected by the cluster, because their deadline has passed. */
-    boolean inBatch(final ApiRequest request) {
+    static boolean inBatch(final ApiRequest request) {
         return isValidAnd(request, valid -> RiskReducingJson.hasCancel(valid.json()));
     }
 
-    boolean ofQuotes(final ApiRequest request) {
-        return core.entry().version().supportsDeadlines()
-                && (!request.hasBody() || isValidAnd(request, valid -> RiskReducingJson.isEmptyQuote(valid.json())));
+    static boolean ofQuotes(final ApiRequest request) {
+        return !request.hasBody() || isValidAnd(request, valid -> RiskReducingJson.isEmptyQuote(valid.json()));
     }
 
     private static boolean isValidAnd(final ApiRequest request, final Predicate<ApiRequest> test) {

@@ -62,7 +62,7 @@ final class WithdrawalCancelEndpoint {
 
     /** A gateway that is still starting does not know the version. The query waits until it does. */
     private CompletableFuture<Void> requireSupport(final long account) {
-        if (core.entry().version().cancelsWithdrawals()) {
+        if (core.readModel().hasSafeguards()) {
             return CompletableFuture.completedFuture(null);
         }
         return FundFacts.requireCancels(core.readModel(), account, core.readWait());

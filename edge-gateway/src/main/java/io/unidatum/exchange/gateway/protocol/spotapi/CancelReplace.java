@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.RejectTable;
@@ -41,9 +40,7 @@ record CancelReplace(SpotTrading trading, OrderEntry entry) {
         final Terms terms = read(request);
         // The cancel or the new order may follow as a command of its own.
         request.turn().hold();
-        return entry.version().replacesAtomically()
-                ? inOneCommand(request.countedIfPossible(entry), terms)
-                : inTwoCommands(request, terms);
+        return replace(request.countedIfPossible(entry), terms);
     }
 
     private Terms read(final Request request) {
@@ -67,7 +64,7 @@ record CancelReplace(SpotTrading trading, OrderEntry entry) {
         return new Terms(target, cancelId, restriction, wanted, mode.equals("ALLOW_FAILURE"), cancelsBeyondLimit);
     }
 
-    private CompletableFuture<JsonNode> inOneCommand(final Request request, final Terms terms) {
+    private CompletableFuture<JsonNode> replace(final Request request, final Terms terms) {
         return trading.replace(request, terms.target(), terms.restriction(), terms.wanted())
                 .thenApply(replaced -> response(
                         new Half("SUCCESS", OrderJson.cancelled(replaced.cancelled(), terms.cancelId())),
@@ -100,19 +97,6 @@ record CancelReplace(SpotTrading trading, OrderEntry entry) {
     private static boolean isBeyondLimit(final Request request, final Throwable failure) {
         return !request.isCounted() && Failures.hasCode(failure, "RATE_LIMITED")
                 || Failures.errorOr(failure, ApiError.INTERNAL).equals(RejectTable.of(RejectReason.RATE_LIMITED));
-    }
-
-    /** The fallback for clusters that have not enabled ReplaceOrder yet. */
-    private CompletableFuture<JsonNode> inTwoCommands(final Request request, final Terms terms) {
-        final Request counted;
-        try {
-            counted = request.counted(entry);
-        } catch (final ApiException ex) {
-            return afterRefusal(request, terms, ex);
-        }
-        return trading.checkReplacement(counted, terms.target(), terms.wanted().order())
-                .thenCompose(checked -> halves(
-                        terms, () -> cancel(counted, terms), () -> trading.place(counted.second(), terms.wanted())));
     }
 
     private CompletableFuture<JsonNode> cancel(final Request request, final Terms terms) {

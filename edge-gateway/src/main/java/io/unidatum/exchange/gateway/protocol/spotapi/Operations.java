@@ -5,7 +5,6 @@ import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.auth.Access;
-import io.unidatum.exchange.gateway.core.orders.ClusterVersion;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
 import java.util.HashMap;
@@ -16,16 +15,13 @@ import java.util.function.Function;
 /** The spot API's operations, indexed by REST route and by WebSocket method. Immutable. */
 public final class Operations {
     private static final String API = "/api/v3/";
-    private static final String CANCEL_ALL = "openOrders.cancelAll";
 
     private final Map<String, Operation> routes = new HashMap<>();
     private final Map<String, Operation> methods = new HashMap<>();
     private final ClientIdAliases aliases;
-    private final ClusterVersion version;
 
     public Operations(final Core core, final ClientIdAliases aliases) {
         this.aliases = aliases;
-        this.version = core.entry().version();
         addMarkets(new Rules(core), new LiveMarketData(core), new MarketHistory(core));
         final OrderListJson lists = new OrderListJson(aliases);
         final SpotOrderQueries orders = new SpotOrderQueries(core, aliases);
@@ -49,14 +45,6 @@ public final class Operations {
     /** Finds an operation by its method of the WebSocket API, such as {@code order.place}; null if there is none. */
     public Operation byMethod(final String method) {
         return methods.get(method);
-    }
-
-    /**
-     * Whether an operation is accepted with a stale signature. A captured request can be replayed, so a
-     * mass cancel qualifies only if the cluster then spares newer orders.
-     */
-    public boolean mayBeLate(final Operation operation) {
-        return operation.reducesRisk() && (version.supportsDeadlines() || operation != methods.get(CANCEL_ALL));
     }
 
     /** Checks the caller's permission and executes an operation. Errors are thrown or fail the future. */
@@ -89,7 +77,7 @@ public final class Operations {
         add("POST", "order", "order.place", Access.TRADE, trading::place);
         add("POST", "order/test", "order.test", new Operation(Access.TRADE, false, trading::test));
         add("DELETE", "order", "order.cancel", Access.CANCEL, trading::cancel);
-        add("DELETE", "openOrders", CANCEL_ALL, Access.CANCEL, trading::cancelAll);
+        add("DELETE", "openOrders", "openOrders.cancelAll", Access.CANCEL, trading::cancelAll);
         add("PUT", "order/amend/keepPriority", "order.amend.keepPriority", Access.TRADE, trading::amend);
         final CancelReplace replace = new CancelReplace(trading, entry);
         add("POST", "order/cancelReplace", "order.cancelReplace", Access.TRADE, replace::execute);

@@ -59,10 +59,7 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
     /** Places a parsed order, deduplicating retries. */
     CompletableFuture<JsonNode> place(final Request request, final ParsedOrder wanted) {
         final String key = wanted.isNamed() ? once.keyOf(wanted.order()) : null;
-        return once.checkStop(request, wanted.order())
-                .thenCompose(earlier -> earlier != null
-                        ? CompletableFuture.completedFuture(earlier)
-                        : once.place(request, key, once.placement(wanted.order())))
+        return once.place(request, key, once.placement(wanted.order()))
                 .thenCompose(outcome -> {
                     request.turn().release();
                     return placed(outcome, wanted);
@@ -115,20 +112,12 @@ record SpotTrading(Core core, IdempotentOrders once, ClientIdAliases aliases, Or
         return wanted.isNamed() ? once.keyOf(old, wanted.order()) : null;
     }
 
-    /** Runs the checks of {@link #place} before the old order is cancelled. */
-    CompletableFuture<Void> checkReplacement(final Request request, final SpotTarget target, final OrderSpec order) {
-        return once.check(request, order).thenCompose(sized -> found(request, target, null, false)
-                // Errors about the old order are reported by the cancel.
-                .exceptionally(failure -> target.name())
-                .thenCompose(name -> core.entry().checkReplacement(request.caller(), name, sized)));
-    }
-
     /** Fails as {@link #place} would, and places nothing. */
     CompletableFuture<JsonNode> test(final Request request) {
         final boolean wantsFees = request.parameters().flag("computeCommissionRates", false);
         final ParsedOrder wanted = wanted(request);
         request.parameters().rejectUnknown();
-        final CompletableFuture<ObjectNode> preview = once.check(request, wanted.order())
+        final CompletableFuture<ObjectNode> preview = once.sized(request, wanted.order())
                 .thenCompose(sized -> core.entry().test(request.caller(), sized, List.of()));
         if (!wantsFees) {
             return preview.thenApply(outcome -> Json.object());

@@ -7,7 +7,6 @@ import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.marketdata.FeedHeartbeatEncoder;
 import io.unidatum.exchange.sbe.marketdata.TickerEncoder;
 import io.unidatum.exchange.sbe.marketdata.TradeReportEncoder;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
@@ -27,20 +26,6 @@ class FeedDecoderTest {
         assertThat(ticker(7, 12)).as("the other publisher's clock is behind").isEmpty();
         assertThat(ticker(6, 10)).isEmpty();
         assertThat(ticker(8, 12)).hasSize(1);
-    }
-
-    @Test
-    void shouldTakeTheVolumeOfAnOlderPublisherFromItsOnlyField() {
-        final TickerEncoder ticker = new TickerEncoder()
-                .wrapAndApplyHeader(buffer, 0, header)
-                .volume(7)
-                .quoteVolume(8)
-                .status(InstrumentStatus.OPEN);
-        header.version(2).blockLength(TickerEncoder.volumeHighEncodingOffset());
-
-        assertThat((FeedMessage.Ticker) decode(ticker).get(0))
-                .extracting(FeedMessage.Ticker::volume, FeedMessage.Ticker::quoteVolume)
-                .containsExactly(BigInteger.valueOf(7), BigInteger.valueOf(8));
     }
 
     @Test

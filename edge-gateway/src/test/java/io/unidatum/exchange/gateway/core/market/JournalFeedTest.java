@@ -154,14 +154,14 @@ class JournalFeedTest {
     }
 
     @Test
-    void shouldSendTheStateMachinesIdsOnceItKeepsThem() {
+    void shouldSendTheStateMachinesIdsForOrdersFromBeforeItKeptThem() {
         open(EncodingVersions.GROUPS - 1);
-        final List<BookReader> readers = subscribeToAll(gateway);
         place(MAKER, Side.SELL, 101, 1);
         place(MAKER, Side.BUY, 98, 1);
         gateway.settle();
         place(MAKER, Side.BUY, 99, 1);
-        send(OPERATOR, TestCommands.setEncodingVersion(EncodingVersions.GROUPS));
+        send(OPERATOR, TestCommands.setEncodingVersion(EncodingVersions.MIN_SERVED));
+        final List<BookReader> readers = subscribeToAll(gateway);
         place(MAKER, Side.SELL, 101, 1);
         gateway.settle();
 

@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ValidUntil;
 import java.util.concurrent.TimeUnit;
@@ -17,10 +16,7 @@ class CommandDeadlinesTest {
     private final long clusterNs = (nowMs + AHEAD_MS) * MILLI;
     private final RequestTime late = RequestTime.ofClient(nowMs - 96_000, 5_000);
 
-    private int version = EncodingVersions.CUTOFFS;
-
-    private final CommandDeadlines deadlines =
-            new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> 0, () -> version);
+    private final CommandDeadlines deadlines = new CommandDeadlines(() -> clusterNs, () -> AHEAD_MS, () -> 0);
 
     @Test
     void shouldConvertAnOrdersTimeToRealTimeWhileClusterTimeIsAhead() {
@@ -31,7 +27,7 @@ class CommandDeadlinesTest {
     void shouldNotConvertAnOrdersTimeTooEarlyWhileClusterTimeIsBehindOrHasJustCaughtUp() {
         for (final long behindMs : new long[] {0, 1_500, 300_000}) {
             final long timeNs = (nowMs - behindMs) * MILLI;
-            final CommandDeadlines behind = new CommandDeadlines(() -> timeNs, () -> -behindMs, () -> 0, () -> version);
+            final CommandDeadlines behind = new CommandDeadlines(() -> timeNs, () -> -behindMs, () -> 0);
 
             assertThat(behind.realTimeNs(timeNs - 1_500 * MILLI)).isEqualTo((nowMs - 1_500) * MILLI);
             // Cluster time that catches up advances by 17 s in 16 s. An error of 100 ms is tolerated.
@@ -45,7 +41,7 @@ class CommandDeadlinesTest {
         final RequestTime time = RequestTime.ofClient(nowMs);
         final long fixed = deadlines.ofOrder(time);
         final CommandDeadlines afterPause =
-                new CommandDeadlines(() -> clusterNs + 60_000 * MILLI, () -> AHEAD_MS + 60_000, () -> 0, () -> version);
+                new CommandDeadlines(() -> clusterNs + 60_000 * MILLI, () -> AHEAD_MS + 60_000, () -> 0);
 
         assertThat(afterPause.ofOrder(time, fixed)).isEqualTo(fixed);
         assertThat(deadlines.ofOrder(time, afterPause.ofOrder(time))).isEqualTo(fixed);
@@ -73,7 +69,7 @@ class CommandDeadlinesTest {
     @Test
     void shouldNotSpareOrdersThatWerePlacedBeforeClusterTimeFellBehind() {
         final long pausedNs = (nowMs - 60_000) * MILLI;
-        final CommandDeadlines behind = new CommandDeadlines(() -> pausedNs, () -> -60_000, () -> 0, () -> version);
+        final CommandDeadlines behind = new CommandDeadlines(() -> pausedNs, () -> -60_000, () -> 0);
 
         for (final RequestTime cancel :
                 new RequestTime[] {RequestTime.ofClient(nowMs - 59_000, 1), RequestTime.ofClient(nowMs - 10_000)}) {
@@ -83,15 +79,5 @@ class CommandDeadlinesTest {
         }
         assertThat(behind.spares(RequestTime.ofClient(nowMs - 120_000), pausedNs))
                 .isTrue();
-    }
-
-    @Test
-    void shouldOnlyAskAnOlderClusterForTheOutcomeOfALateOrderButSendALateCancel() {
-        version = EncodingVersions.GROUPS;
-        final long remembered = clusterNs + ProtocolLimits.RETRY_PERIOD_NS;
-
-        assertThat(deadlines.ofOrder(late)).isEqualTo(ValidUntil.REPLAY_ONLY);
-        assertThat(deadlines.ofCancel(late)).isEqualTo(remembered);
-        assertThat(deadlines.ofOrder(RequestTime.ofClient(nowMs + 10_000))).isEqualTo(remembered);
     }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.gateway.api.ApiException;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares order previews with the state machine's actual results. */
 class OrderPreviewTest {
@@ -48,14 +46,12 @@ class OrderPreviewTest {
             TimeInForce.GTC, TimeInForce.GTC, TimeInForce.DAY, TimeInForce.GTD, TimeInForce.IOC, TimeInForce.FOK);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    @ParameterizedTest
-    @ValueSource(ints = {8, 9})
-    void shouldPredictTheStateMachinesDecision(final int encodingVersion) {
+    @Test
+    void shouldPredictTheStateMachinesDecision() {
         final Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 3; seed++) {
             final Random random = new Random(seed);
             final PreviewMarket market = new PreviewMarket(ACCOUNTS);
-            market.switchOn(encodingVersion);
             market.limit(FIRST_ACCOUNT + 1, 8 * ONE, 600 * ONE, 0);
             market.limit(FIRST_ACCOUNT + 2, 0, 0, 15 * ONE);
             for (int i = 0; i < ORDERS; i++) {
@@ -86,7 +82,6 @@ class OrderPreviewTest {
     void shouldPredictWhetherATriggeredStopStaysOpen(
             final boolean persistent, final long bid, final boolean isOwnBid, final String status) {
         final PreviewMarket market = new PreviewMarket(2);
-        market.switchOn(EncodingVersions.LASTING_STOPS);
         market.collar(50_000);
         market.submit(FIRST_ACCOUNT, limit(Side.BUY).build());
         market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL).build());
@@ -101,11 +96,9 @@ class OrderPreviewTest {
         assertThat(trial(market, FIRST_ACCOUNT, stop)).startsWith(status).isEqualTo(market.place(FIRST_ACCOUNT, stop));
     }
 
-    @ParameterizedTest
-    @CsvSource({"10, true", "11, false"})
-    void shouldPredictWhetherAStopWaitsInAnAuction(final int encodingVersion, final boolean waits) {
+    @Test
+    void shouldPredictThatAReachedStopEntersAnAuction() {
         final PreviewMarket market = new PreviewMarket(2);
-        market.switchOn(encodingVersion);
         market.submit(FIRST_ACCOUNT, limit(Side.BUY).build());
         market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL).build());
         market.become(InstrumentStatus.AUCTION);
@@ -115,7 +108,7 @@ class OrderPreviewTest {
         final JsonNode preview =
                 new OrderPreview(stop, market.test(FIRST_ACCOUNT, stop), market.view, FIRST_ACCOUNT).outcome();
 
-        assertThat(preview.get("waiting_for_trigger").asBoolean()).isEqualTo(waits);
+        assertThat(preview.get("waiting_for_trigger").asBoolean()).isFalse();
     }
 
     @Test

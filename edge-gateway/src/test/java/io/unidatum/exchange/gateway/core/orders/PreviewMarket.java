@@ -14,6 +14,7 @@ import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
 import io.unidatum.exchange.runtime.Ed25519Key;
@@ -71,13 +72,7 @@ public final class PreviewMarket {
             send(operator, TestCommands.deposit(account, 1, 1_000 * ONE));
             send(operator, TestCommands.deposit(account, 2, 100_000 * ONE));
         }
-        // Positions are tracked from encoding version 2.
-        send(operator, TestCommands.setEncodingVersion(2));
-        send(operator, TestCommands.setEncodingVersion(3));
-    }
-
-    void switchOn(final int encodingVersion) {
-        send(operator, TestCommands.setEncodingVersion(encodingVersion));
+        send(operator, TestCommands.setEncodingVersion(EncodingVersions.MIN_SERVED));
     }
 
     /** Sends a test order as a gateway does, and throws if it is rejected. */

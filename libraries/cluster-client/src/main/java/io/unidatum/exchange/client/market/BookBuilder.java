@@ -201,13 +201,13 @@ public final class BookBuilder<B extends Book> implements SnapshotMessageHandler
         }
     }
 
-    /** From encoding version 11 on the state machine keeps the public ids, starting with ones that all can compute. */
+    /**
+     * From encoding version 11 on the state machine keeps the public ids, starting with ones that all can compute. The
+     * listener is not told, because nothing is published at so low a version.
+     */
     void onEncodingVersion(final int newVersion) {
         if (encodingVersion < EncodingVersions.GROUPS && newVersion >= EncodingVersions.GROUPS) {
-            for (final B book : inOrder) {
-                book.renumber();
-                listener.onRenumbered(book);
-            }
+            inOrder.forEach(Book::renumber);
         }
         encodingVersion = newVersion;
     }

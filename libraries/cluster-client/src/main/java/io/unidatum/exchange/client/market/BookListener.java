@@ -27,9 +27,6 @@ public interface BookListener<B extends Book> {
     default void onOrder(
             final B book, final OrderAction action, final Side side, final RestingOrder order, final long before) {}
 
-    /** All orders of a book have new public ids, although its sequence is unchanged. */
-    default void onRenumbered(final B book) {}
-
     /**
      * Called by {@link BookBuilder#flush} for a book that has events after its flushed sequence.
      *

@@ -76,7 +76,7 @@ public final class SpotApiEndpoint implements MountedApi {
                         parameters,
                         List.of(signedText(http.query(), form)),
                         ClientAddress.of(http, core.authenticator()),
-                        operations.mayBeLate(operation),
+                        operation.reducesRisk(),
                         notBeforeMs);
         final ConnectionOrder order = ClientChannel.of(http.connection()).order();
         final var response = operations.execute(operation, new Request(parameters, signed, order, turn, onCommand));

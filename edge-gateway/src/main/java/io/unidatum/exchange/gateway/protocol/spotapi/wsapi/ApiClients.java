@@ -247,7 +247,7 @@ public final class ApiClients {
             final long notBeforeMs) {
         final Caller session = operation.reducesRisk() ? client.canceller() : client.session();
         if (given.has("signature") || session == null) {
-            return signed(client, parameters, given, operations.mayBeLate(operation), notBeforeMs);
+            return signed(client, parameters, given, operation.reducesRisk(), notBeforeMs);
         }
         final byte[] own = new byte[32];
         random.nextBytes(own);
