@@ -15,7 +15,7 @@ import java.util.Set;
  * keeps its coins or its nonce, and is sent until it is confirmed once more. Not thread safe.
  */
 final class UndonePayments {
-    /** An adapter of version 0.5.0 closes payments without a height, for example during a rolling upgrade. */
+    /** Versions up to 0.5.0 closed payments without a height. */
     private static final String ADD_HEIGHTS = """
             UPDATE network_transactions t SET closed_height = mined.block_height
             FROM (SELECT network, payment, max(block_height) AS block_height

@@ -42,7 +42,6 @@ public final class VaultClient {
     /**
      * A vault's response.
      *
-     * @param record {@link RecordIdentity#NONE} if the vault is of version 0.5.0 or earlier.
      * @param standbys the standbys that had a copy of the results before the vault returned them.
      */
     record Response<T>(List<T> results, RecordIdentity record, List<String> standbys) {}

@@ -96,7 +96,7 @@ public final class VaultPromotion {
         if (database.transact(connection -> Sql.change(connection, PROMOTE, record.epoch() + 1, listedAs, record.id()))
                 == 0) {
             throw new IOException("the standby at " + endpoint + " cannot be promoted, because its copy may lack"
-                    + " payments: the vault has last signed without it, or is of version 0.5.0 or earlier, or no ledger"
+                    + " payments: the vault has last signed without it, or no ledger"
                     + " adapter has used the vault yet. See 'exchange manual networks#losing-the-vault'");
         }
         progress.accept("The ledger adapters no longer use the old vault's signatures.");

@@ -99,21 +99,6 @@ class BitcoinPayoutTest extends NetworkHarness {
         assertReconciled();
     }
 
-    @Test
-    void shouldHoldOnlyTheRefusedWithdrawalWhileTheVaultCannotCancel() throws Exception {
-        vault.canCancel(false);
-        chain.refusePaymentsTo(FIRST);
-        fund(ONE);
-        withdraw(BTC, ONE / 10, SECOND);
-        final long refused = withdraw(BTC, ONE / 5, FIRST);
-        runUntilItSays("there is no such action");
-        assertThat(text(HELD)).isEqualTo(Long.toString(refused));
-
-        vault.canCancel(true);
-        mineUntil("2 3");
-        assertThat(chain.received(SECOND)).isEqualTo(ONE / 10);
-    }
-
     /** The refund costs the customer nothing, but the vault has counted the amount against its hourly limit of 10. */
     @Test
     void shouldNotLetARefusedWithdrawalUseUpTheHourlyLimitAgain() throws Exception {

@@ -12,7 +12,6 @@ import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.testing.Rebinding;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +36,6 @@ public final class TestVault implements AutoCloseable {
     private Vault vault;
     private Standbys standbys;
     private volatile VaultEndpoint endpoint;
-    private volatile boolean canCancel = true;
     private volatile boolean isDown;
     private volatile String fatalAction = "";
     private volatile int copiesBeforeDeath;
@@ -84,11 +82,6 @@ public final class TestVault implements AutoCloseable {
 
     public NetworkSettings network() {
         return network;
-    }
-
-    /** Sets whether the vault knows the action {@code cancel}, which those of earlier releases do not. */
-    public void canCancel(final boolean can) {
-        canCancel = can;
     }
 
     /** Sets whether the vault drops every request. */
@@ -151,13 +144,8 @@ public final class TestVault implements AutoCloseable {
         }
         if (action.equals(fatalAction)) {
             die(action, new ObjectMapper().readValue(exchange.getRequestBody(), PaymentRequest.class));
-        } else if (canCancel || !action.equals("cancel")) {
-            endpoint.handle(exchange);
         } else {
-            exchange.getRequestBody().readAllBytes();
-            final byte[] body = "{\"message\":\"there is no such action\"}".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(400, body.length);
-            exchange.getResponseBody().write(body);
+            endpoint.handle(exchange);
         }
     }
 

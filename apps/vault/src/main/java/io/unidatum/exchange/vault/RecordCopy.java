@@ -76,13 +76,8 @@ final class RecordCopy {
         }
     }
 
-    /**
-     * Appends to the copy.
-     *
-     * @param sender {@link RecordIdentity#NONE} for a vault of an earlier version.
-     */
     void append(final RecordIdentity sender, final long offset, final byte[] bytes) throws IOException, Refusal {
-        if (offset != copy.toFile().length() || !sender.equals(RecordIdentity.NONE) && !sender.equals(identity)) {
+        if (offset != copy.toFile().length() || !sender.equals(identity)) {
             throw new Refusal("GAP", "the copy does not end where this part begins");
         }
         Files.write(copy, bytes, StandardOpenOption.APPEND);
@@ -125,8 +120,8 @@ final class RecordCopy {
     }
 
     /**
-     * Compares a record with the copy. Vaults of earlier versions have no identity, so the payments are compared too.
-     * That also exposes a record that was restored from a backup.
+     * Compares a record with the copy. The payments are compared too, because a copy from an earlier version has no
+     * identity, and a record that was restored from a backup has the right one.
      *
      * @throws Refusal if the record is known not to continue the copy.
      */
@@ -143,9 +138,7 @@ final class RecordCopy {
             return missing.isEmpty();
         }
         final boolean isSameRecord = sender.isSameRecord(old.identity());
-        if (!isSameRecord
-                && !sender.equals(RecordIdentity.NONE)
-                && !old.identity().equals(RecordIdentity.NONE)) {
+        if (!isSameRecord && !old.identity().equals(RecordIdentity.NONE)) {
             throw notContinued("it is another record");
         }
         final Set<List<Object>> wallets =

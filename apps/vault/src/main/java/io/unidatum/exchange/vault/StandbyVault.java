@@ -122,10 +122,12 @@ public final class StandbyVault implements AutoCloseable {
     }
 
     private JsonResponse receive(final JsonRequest request) throws IOException {
-        return store(
-                RecordIdentity.parse(request.text("record")),
-                request.required("offset", 0, Long.MAX_VALUE),
-                request.body().readAllBytes());
+        final byte[] bytes = request.body().readAllBytes();
+        final RecordIdentity sender = RecordIdentity.parse(request.text("record"));
+        if (sender.equals(RecordIdentity.NONE)) {
+            return JsonResponse.error(CONFLICT, "NO_IDENTITY", "the vault is older than 0.6.0: upgrade it");
+        }
+        return store(sender, request.required("offset", 0, Long.MAX_VALUE), bytes);
     }
 
     private synchronized JsonResponse store(final RecordIdentity sender, final long offset, final byte[] bytes)

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class StandbyVaultTest {
     private static final String SECRET = "the vault's secret";
+    private static final String EARLIER_HEADER = "{\"beganMs\":1,\"unsigned\":[]}\n";
     private static final long WEEK_AGO_MS = System.currentTimeMillis() - Vault.KEEP_MS - 1_000;
 
     private final VaultContext context = new VaultContext();
@@ -122,26 +123,26 @@ class StandbyVaultTest {
     }
 
     @Test
-    void shouldFollowAVaultOfAnEarlierVersionButNotItsReplacement() throws Exception {
-        final String old = RecordContents.line(release(WEEK_AGO_MS));
-        final String recent = RecordContents.line(release(System.currentTimeMillis()));
-        final String first = "{\"beganMs\":1,\"unsigned\":[]}\n" + old;
-        final String compacted = "{\"beganMs\":2,\"unsigned\":[]}\n" + recent;
-        sendAsAnEarlierVersion(0, first);
-        sendAsAnEarlierVersion(first.length(), recent);
-        sendAsAnEarlierVersion(0, first + recent);
-        assertThat(keptCopies()).isEmpty();
+    void shouldRefuseASenderWithoutIdentity() {
+        final byte[] record = EARLIER_HEADER.getBytes(StandardCharsets.UTF_8);
 
-        sendAsAnEarlierVersion(0, compacted);
-        assertThat(keptCopies()).singleElement().satisfies(kept -> assertThat(kept)
-                .hasContent(first + recent));
+        assertThatThrownBy(() -> client.post(endpoint(), StandbyVault.PATH + "?offset=0", SECRET, record))
+                .hasMessageContaining("older than 0.6.0");
+        assertThat(copy).doesNotExist();
+    }
 
-        assertThatThrownBy(() -> sendAsAnEarlierVersion(0, "{\"beganMs\":3,\"unsigned\":[]}\n"))
-                .hasMessageContaining("it lacks payment");
-        Files.writeString(folder.resolve("upgraded"), compacted);
+    @Test
+    void shouldReplaceTheCopyOfAnEarlierVersionOnlyByItsContinuation() throws Exception {
+        final String record = EARLIER_HEADER + RecordContents.line(release(System.currentTimeMillis()));
+        Files.writeString(copy, record);
+        startVault("new");
+        assertThatThrownBy(standbys::update).hasMessageContaining("it lacks payment");
+
+        Files.writeString(folder.resolve("upgraded"), record);
         startVault("upgraded");
         standbys.update();
-        assertThat(keptCopies()).hasSize(1);
+
+        assertThat(copy).hasSameBinaryContentAs(folder.resolve("upgraded"));
     }
 
     @Test
@@ -200,10 +201,6 @@ class StandbyVaultTest {
 
     private static Payment release(final long timeMs) {
         return Payment.none(timeMs, new Payment.Withdrawal(timeMs, 1_001, 1, 0));
-    }
-
-    private void sendAsAnEarlierVersion(final long offset, final String text) throws IOException {
-        client.post(endpoint(), StandbyVault.PATH + "?offset=" + offset, SECRET, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private List<Path> keptCopies() throws IOException {
