@@ -550,33 +550,6 @@ BEGIN
   RAISE EXCEPTION '% is append-only: % refused', TG_TABLE_NAME, TG_OP USING ERRCODE = 'restrict_violation';
 END $function$;
 
-CREATE OR REPLACE FUNCTION public.refuse_older_archiver()
- RETURNS trigger
- LANGUAGE plpgsql
- SET search_path TO 'public', 'pg_temp'
-AS $function$
-BEGIN
-  IF EXISTS (SELECT FROM merged_partitions WHERE to_time > OLD.from_time AND to_time <= OLD.to_time) THEN
-    RAISE EXCEPTION 'the partitions of this period are merged, and this build cannot restore them: upgrade it';
-  END IF;
-  RETURN NEW;
-END $function$;
-COMMENT ON FUNCTION refuse_older_archiver() IS 'Keeps a period archived while any of its partitions is merged';
-
-CREATE OR REPLACE FUNCTION public.refuse_older_build()
- RETURNS trigger
- LANGUAGE plpgsql
- SET search_path TO 'public', 'pg_temp'
-AS $function$
-BEGIN
-  IF (SELECT switched_at IS NOT NULL FROM ledger_layout)
-    AND current_setting('exchange.ledger_layout', true) IS DISTINCT FROM 'compact' THEN
-    RAISE EXCEPTION 'this build is older than the ledger''s layout, and must not write %: upgrade it', TG_TABLE_NAME;
-  END IF;
-  RETURN NULL;
-END $function$;
-COMMENT ON FUNCTION refuse_older_build() IS 'After the switch, accepts sums only from sessions that know the compact layout';
-
 CREATE OR REPLACE FUNCTION public.replaced_tables()
  RETURNS TABLE(relation regclass, compact_view regclass)
  LANGUAGE sql
@@ -727,7 +700,7 @@ BEGIN
     END;
   END LOOP;
 END $function$;
-COMMENT ON FUNCTION switch_layout() IS 'Switches to the compact layout, or changes nothing. The ledger adapter calls it at encoding version 11';
+COMMENT ON FUNCTION switch_layout() IS 'Switches to the compact layout, or changes nothing. A migration has called it';
 
 CREATE OR REPLACE FUNCTION public.time_in_force_name(code smallint)
  RETURNS text
@@ -963,7 +936,6 @@ CREATE TABLE archive_periods (
   CHECK (state = ANY (ARRAY['exporting'::text, 'exported'::text, 'archived'::text, 'restoring'::text, 'restored'::text])),
   UNIQUE (to_time)
 );
-CREATE TRIGGER refuse_older_archiver BEFORE UPDATE OF state ON archive_periods FOR EACH ROW WHEN (new.state <> 'archived'::text) EXECUTE FUNCTION refuse_older_archiver();
 COMMENT ON TABLE archive_periods IS 'Consecutive periods whose partitions are written to files';
 COMMENT ON COLUMN archive_periods.folder IS 'The name of its folder in HISTORY_ARCHIVE_DIR';
 COMMENT ON COLUMN archive_periods.state IS 'Rows are missing from the database while it is archived or restoring';
@@ -976,7 +948,6 @@ CREATE TABLE archive_sums (
   amount numeric NOT NULL
 );
 ALTER TABLE archive_sums REPLICA IDENTITY FULL;
-CREATE TRIGGER refuse_older_build BEFORE INSERT ON archive_sums FOR EACH STATEMENT EXECUTE FUNCTION refuse_older_build();
 COMMENT ON TABLE archive_sums IS 'Sums of each file of the period being exported, until the opening balances take them';
 COMMENT ON COLUMN archive_sums.item_id IS 'An asset for ledger_entries, an instrument for trades';
 
@@ -1242,6 +1213,102 @@ CREATE TABLE desk.notes (
 );
 CREATE INDEX notes_account ON desk.notes USING btree (account_id, note_id);
 
+CREATE TABLE early_orders (
+  order_id bigint NOT NULL,
+  account_id bigint NOT NULL,
+  instrument_id bigint NOT NULL,
+  price bigint NOT NULL,
+  quantity bigint NOT NULL,
+  filled_quantity bigint NOT NULL,
+  filled_notional bigint NOT NULL,
+  fee bigint NOT NULL,
+  accepted_sequence bigint NOT NULL,
+  last_sequence bigint NOT NULL,
+  created_at timestamp with time zone NOT NULL,
+  updated_at timestamp with time zone NOT NULL,
+  actor bigint NOT NULL,
+  maker_rate integer NOT NULL,
+  taker_rate integer NOT NULL,
+  flags integer NOT NULL,
+  side smallint NOT NULL,
+  order_type smallint NOT NULL,
+  time_in_force smallint NOT NULL,
+  self_trade_prevention smallint NOT NULL,
+  status smallint NOT NULL,
+  cancel_reason smallint,
+  request_id uuid NOT NULL,
+  client_order_id character varying(36),
+  stop_price bigint,
+  display_quantity bigint,
+  quote_amount bigint,
+  trailing_offset bigint,
+  linked_order_id bigint,
+  expire_time timestamp with time zone,
+  triggered_at timestamp with time zone,
+  reduced_quantity bigint NOT NULL DEFAULT 0,
+  trailing_rate integer,
+  list_id bigint,
+  list_type smallint,
+  list_size smallint,
+  client_list_id text,
+  awaits_book boolean NOT NULL DEFAULT false
+) PARTITION BY RANGE (created_at);
+CREATE INDEX orders_account ON early_orders USING btree (account_id, order_id);
+CREATE INDEX orders_client_id ON early_orders USING btree (account_id, client_order_id, order_id NULLS FIRST) WHERE client_order_id IS NOT NULL;
+CREATE INDEX orders_closed ON early_orders USING btree (account_id, status, instrument_id, order_id NULLS FIRST) WHERE status > 2;
+COMMENT ON TABLE early_orders IS 'Some of the rows of the view orders';
+COMMENT ON COLUMN early_orders.price IS 'Quote units per base unit, 10^-8: limit price; the protection price of what is or becomes a market order';
+COMMENT ON COLUMN early_orders.quantity IS 'Base units, 10^-8: total, filled part included, as amended and less what the exchange took off it';
+COMMENT ON COLUMN early_orders.filled_quantity IS 'Base units, 10^-8. While the order is open, quantity - filled_quantity is';
+COMMENT ON COLUMN early_orders.filled_notional IS 'Quote units, 10^-8: sum over the fills of price x quantity';
+COMMENT ON COLUMN early_orders.fee IS 'Quote units, 10^-8: charged so far, less rebates; may be negative';
+COMMENT ON COLUMN early_orders.accepted_sequence IS 'Journal sequence of its first event';
+COMMENT ON COLUMN early_orders.last_sequence IS 'Journal sequence of its latest event';
+COMMENT ON COLUMN early_orders.actor IS 'API key that placed it; 0: a demo request or the operator';
+COMMENT ON COLUMN early_orders.maker_rate IS 'Parts per million, frozen at acceptance';
+COMMENT ON COLUMN early_orders.taker_rate IS 'Parts per million, frozen at acceptance';
+COMMENT ON COLUMN early_orders.flags IS 'SBE OrderFlags bits: 1 post only, 2 reduce only, 4 of a mass quote';
+COMMENT ON COLUMN early_orders.side IS 'SBE Side: 1 buy, 2 sell';
+COMMENT ON COLUMN early_orders.order_type IS 'SBE OrderType: 1 limit, 2 market, 3 stop, 4 stop limit, 5 take profit, 6 take profit limit, 7 trailing stop';
+COMMENT ON COLUMN early_orders.time_in_force IS 'SBE TimeInForce: 1 GTC, 2 IOC, 3 FOK, 4 GTD, 5 DAY';
+COMMENT ON COLUMN early_orders.self_trade_prevention IS 'SBE SelfTradePrevention: 1 cancel newest, 2 cancel oldest, 3 cancel both, 4 decrement and cancel';
+COMMENT ON COLUMN early_orders.status IS 'SBE OrderStatus: 1 new, 2 partially filled, 3 filled, 4 cancelled, 6 expired; 1 and 2 are open';
+COMMENT ON COLUMN early_orders.cancel_reason IS 'SBE CancelReason, cancel_reason_name(cancel_reason) in words; null unless cancelled or expired';
+COMMENT ON COLUMN early_orders.request_id IS 'The 128-bit id of the command that placed it';
+COMMENT ON COLUMN early_orders.stop_price IS 'Trigger price, quote units per base unit, 10^-8; a trailing stop''s first one, once triggered where it had come to;
+   null: not an order that waits';
+COMMENT ON COLUMN early_orders.display_quantity IS 'Iceberg: base units, 10^-8, displayed at a time; null: all';
+COMMENT ON COLUMN early_orders.quote_amount IS 'Market buy by amount: quote units, 10^-8, fees included; null: by quantity';
+COMMENT ON COLUMN early_orders.trailing_offset IS 'Trailing stop: distance as a price, 10^-8; null: none, or by rate';
+COMMENT ON COLUMN early_orders.linked_order_id IS 'One-cancels-the-other: the other leg; null: none';
+COMMENT ON COLUMN early_orders.expire_time IS 'GTD and DAY: when it expires; null: when cancelled';
+COMMENT ON COLUMN early_orders.triggered_at IS 'When a stop or take-profit order entered the market; null: it has not';
+COMMENT ON COLUMN early_orders.reduced_quantity IS 'Base units, 10^-8: what the exchange took off it (order_reductions); quantity is less that';
+COMMENT ON COLUMN early_orders.trailing_rate IS 'Trailing stop: distance in parts per million; null: none, or by amount';
+COMMENT ON COLUMN early_orders.list_id IS 'The id of the first order of its list; the others follow without a gap. Null: none';
+COMMENT ON COLUMN early_orders.list_type IS 'SBE ListType: 1 oco, 2 oto, 3 bracket; null without a list';
+COMMENT ON COLUMN early_orders.list_size IS 'Orders in its list; null without a list';
+COMMENT ON COLUMN early_orders.client_list_id IS 'The client''s name for its list; null: none';
+COMMENT ON COLUMN early_orders.awaits_book IS 'It has not rested since it was placed as an exit, triggered, or taken out of the order book';
+
+CREATE TABLE entry_rows (
+  sequence bigint NOT NULL,
+  account_id bigint NOT NULL,
+  amount bigint NOT NULL,
+  booked_at timestamp with time zone NOT NULL,
+  asset_id integer NOT NULL,
+  entry smallint NOT NULL,
+  kind smallint NOT NULL
+) PARTITION BY RANGE (booked_at);
+CREATE INDEX ledger_entries_account ON entry_rows USING btree (account_id, asset_id, sequence);
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON entry_rows FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+COMMENT ON TABLE entry_rows IS 'Some of the rows of the view ledger_entries';
+COMMENT ON COLUMN entry_rows.sequence IS 'Journal sequence of the event';
+COMMENT ON COLUMN entry_rows.account_id IS 'An account, or below zero one of counter_accounts';
+COMMENT ON COLUMN entry_rows.amount IS 'Asset units, 10^-8, signed: change of the account''s total (available + held)';
+COMMENT ON COLUMN entry_rows.entry IS 'Number of the entry within its event, from 1';
+COMMENT ON COLUMN entry_rows.kind IS '1 trade, 2 fee or rebate, 3 deposit, 4 adjustment, 5 withdrawal, 6 transfer';
+
 CREATE TABLE fee_tiers (
   fee_tier smallint NOT NULL,
   maker_rate integer NOT NULL,
@@ -1461,24 +1528,6 @@ CREATE TABLE journal_space (
   PRIMARY KEY (member_id)
 );
 COMMENT ON TABLE journal_space IS 'What cluster members said of their disks: SBE SpaceState 1 ample, 2 scarce';
-
-CREATE TABLE ledger_entries (
-  sequence bigint NOT NULL,
-  account_id bigint NOT NULL,
-  amount bigint NOT NULL,
-  booked_at timestamp with time zone NOT NULL,
-  asset_id integer NOT NULL,
-  entry smallint NOT NULL,
-  kind smallint NOT NULL
-) PARTITION BY RANGE (booked_at);
-CREATE INDEX ledger_entries_account ON ledger_entries USING btree (account_id, asset_id, sequence);
-CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON ledger_entries FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
-COMMENT ON TABLE ledger_entries IS 'Double entry, append-only: the entries of an event sum to zero for each asset; those of an account sum to its balance';
-COMMENT ON COLUMN ledger_entries.sequence IS 'Journal sequence of the event';
-COMMENT ON COLUMN ledger_entries.account_id IS 'An account, or below zero one of counter_accounts';
-COMMENT ON COLUMN ledger_entries.amount IS 'Asset units, 10^-8, signed: change of the account''s total (available + held)';
-COMMENT ON COLUMN ledger_entries.entry IS 'Number of the entry within its event, from 1';
-COMMENT ON COLUMN ledger_entries.kind IS '1 trade, 2 fee or rebate, 3 deposit, 4 adjustment, 5 withdrawal, 6 transfer';
 
 CREATE TABLE ledger_layout (
   only_row boolean NOT NULL DEFAULT true,
@@ -2035,96 +2084,6 @@ COMMENT ON COLUMN order_rows.ended_sequence IS 'The last_sequence of a cancelled
 COMMENT ON COLUMN order_rows.member_ids IS 'The order_id of each member of its group, less its own; null: no members';
 COMMENT ON COLUMN order_rows.member_ends IS 'The last_sequence of each member of its group, less its own';
 
-CREATE TABLE order_status_changes (
-  account_id bigint NOT NULL,
-  sequence bigint NOT NULL,
-  order_id bigint NOT NULL,
-  changed_at timestamp with time zone NOT NULL,
-  status smallint NOT NULL
-) PARTITION BY RANGE (changed_at);
-CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON order_status_changes FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
-COMMENT ON TABLE order_status_changes IS 'When the trigger of an order fired, and when an order was cancelled or expired; append-only';
-COMMENT ON COLUMN order_status_changes.sequence IS 'Journal sequence';
-COMMENT ON COLUMN order_status_changes.status IS 'SBE OrderStatus: 1 new, its trigger fired; 4 cancelled, 6 expired. The reason is in orders';
-
-CREATE TABLE orders (
-  order_id bigint NOT NULL,
-  account_id bigint NOT NULL,
-  instrument_id bigint NOT NULL,
-  price bigint NOT NULL,
-  quantity bigint NOT NULL,
-  filled_quantity bigint NOT NULL,
-  filled_notional bigint NOT NULL,
-  fee bigint NOT NULL,
-  accepted_sequence bigint NOT NULL,
-  last_sequence bigint NOT NULL,
-  created_at timestamp with time zone NOT NULL,
-  updated_at timestamp with time zone NOT NULL,
-  actor bigint NOT NULL,
-  maker_rate integer NOT NULL,
-  taker_rate integer NOT NULL,
-  flags integer NOT NULL,
-  side smallint NOT NULL,
-  order_type smallint NOT NULL,
-  time_in_force smallint NOT NULL,
-  self_trade_prevention smallint NOT NULL,
-  status smallint NOT NULL,
-  cancel_reason smallint,
-  request_id uuid NOT NULL,
-  client_order_id character varying(36),
-  stop_price bigint,
-  display_quantity bigint,
-  quote_amount bigint,
-  trailing_offset bigint,
-  linked_order_id bigint,
-  expire_time timestamp with time zone,
-  triggered_at timestamp with time zone,
-  reduced_quantity bigint NOT NULL DEFAULT 0,
-  trailing_rate integer,
-  list_id bigint,
-  list_type smallint,
-  list_size smallint,
-  client_list_id text,
-  awaits_book boolean NOT NULL DEFAULT false
-) PARTITION BY RANGE (created_at);
-CREATE INDEX orders_account ON orders USING btree (account_id, order_id);
-CREATE INDEX orders_client_id ON orders USING btree (account_id, client_order_id, order_id NULLS FIRST) WHERE client_order_id IS NOT NULL;
-CREATE INDEX orders_closed ON orders USING btree (account_id, status, instrument_id, order_id NULLS FIRST) WHERE status > 2;
-COMMENT ON TABLE orders IS 'Every accepted order, its latest state. order_amendments and trades have its history';
-COMMENT ON COLUMN orders.price IS 'Quote units per base unit, 10^-8: limit price; the protection price of what is or becomes a market order';
-COMMENT ON COLUMN orders.quantity IS 'Base units, 10^-8: total, filled part included, as amended and less what the exchange took off it';
-COMMENT ON COLUMN orders.filled_quantity IS 'Base units, 10^-8. While the order is open, quantity - filled_quantity is';
-COMMENT ON COLUMN orders.filled_notional IS 'Quote units, 10^-8: sum over the fills of price x quantity';
-COMMENT ON COLUMN orders.fee IS 'Quote units, 10^-8: charged so far, less rebates; may be negative';
-COMMENT ON COLUMN orders.accepted_sequence IS 'Journal sequence of its first event';
-COMMENT ON COLUMN orders.last_sequence IS 'Journal sequence of its latest event';
-COMMENT ON COLUMN orders.actor IS 'API key that placed it; 0: a demo request or the operator';
-COMMENT ON COLUMN orders.maker_rate IS 'Parts per million, frozen at acceptance';
-COMMENT ON COLUMN orders.taker_rate IS 'Parts per million, frozen at acceptance';
-COMMENT ON COLUMN orders.flags IS 'SBE OrderFlags bits: 1 post only, 2 reduce only, 4 of a mass quote';
-COMMENT ON COLUMN orders.side IS 'SBE Side: 1 buy, 2 sell';
-COMMENT ON COLUMN orders.order_type IS 'SBE OrderType: 1 limit, 2 market, 3 stop, 4 stop limit, 5 take profit, 6 take profit limit, 7 trailing stop';
-COMMENT ON COLUMN orders.time_in_force IS 'SBE TimeInForce: 1 GTC, 2 IOC, 3 FOK, 4 GTD, 5 DAY';
-COMMENT ON COLUMN orders.self_trade_prevention IS 'SBE SelfTradePrevention: 1 cancel newest, 2 cancel oldest, 3 cancel both, 4 decrement and cancel';
-COMMENT ON COLUMN orders.status IS 'SBE OrderStatus: 1 new, 2 partially filled, 3 filled, 4 cancelled, 6 expired; 1 and 2 are open';
-COMMENT ON COLUMN orders.cancel_reason IS 'SBE CancelReason, cancel_reason_name(cancel_reason) in words; null unless cancelled or expired';
-COMMENT ON COLUMN orders.request_id IS 'The 128-bit id of the command that placed it';
-COMMENT ON COLUMN orders.stop_price IS 'Trigger price, quote units per base unit, 10^-8; a trailing stop''s first one, once triggered where it had come to;
-   null: not an order that waits';
-COMMENT ON COLUMN orders.display_quantity IS 'Iceberg: base units, 10^-8, displayed at a time; null: all';
-COMMENT ON COLUMN orders.quote_amount IS 'Market buy by amount: quote units, 10^-8, fees included; null: by quantity';
-COMMENT ON COLUMN orders.trailing_offset IS 'Trailing stop: distance as a price, 10^-8; null: none, or by rate';
-COMMENT ON COLUMN orders.linked_order_id IS 'One-cancels-the-other: the other leg; null: none';
-COMMENT ON COLUMN orders.expire_time IS 'GTD and DAY: when it expires; null: when cancelled';
-COMMENT ON COLUMN orders.triggered_at IS 'When a stop or take-profit order entered the market; null: it has not';
-COMMENT ON COLUMN orders.reduced_quantity IS 'Base units, 10^-8: what the exchange took off it (order_reductions); quantity is less that';
-COMMENT ON COLUMN orders.trailing_rate IS 'Trailing stop: distance in parts per million; null: none, or by amount';
-COMMENT ON COLUMN orders.list_id IS 'The id of the first order of its list; the others follow without a gap. Null: none';
-COMMENT ON COLUMN orders.list_type IS 'SBE ListType: 1 oco, 2 oto, 3 bracket; null without a list';
-COMMENT ON COLUMN orders.list_size IS 'Orders in its list; null without a list';
-COMMENT ON COLUMN orders.client_list_id IS 'The client''s name for its list; null: none';
-COMMENT ON COLUMN orders.awaits_book IS 'It has not rested since it was placed as an exit, triggered, or taken out of the order book';
-
 CREATE TABLE partition_plan (
   table_name text NOT NULL,
   time_column text NOT NULL,
@@ -2440,7 +2399,6 @@ CREATE TABLE reconciliation_checkpoints (
   last_trade_id bigint NOT NULL DEFAULT 0,
   PRIMARY KEY (account_id, asset_id)
 ) WITH (fillfactor=70);
-CREATE TRIGGER refuse_older_build BEFORE INSERT ON reconciliation_checkpoints FOR EACH STATEMENT EXECUTE FUNCTION refuse_older_build();
 COMMENT ON TABLE reconciliation_checkpoints IS 'Sum of an account''s ledger entries up to an event, compared with the state machine''s balance and found equal. May be emptied at any time: the next run adds up everything';
 COMMENT ON COLUMN reconciliation_checkpoints.amount IS '10^-8; of counter accounts: as summed, they are in no state';
 COMMENT ON COLUMN reconciliation_checkpoints.last_trade_id IS 'The amount includes the account''s rows of trade_entries up to this trade';
@@ -2451,7 +2409,6 @@ CREATE TABLE reconciliation_progress (
   state jsonb NOT NULL,
   PRIMARY KEY (part, complete_history)
 );
-CREATE TRIGGER refuse_older_build BEFORE INSERT ON reconciliation_progress FOR EACH STATEMENT EXECUTE FUNCTION refuse_older_build();
 COMMENT ON TABLE reconciliation_progress IS 'The position and findings of each part of the scheduled runs. Delete a row to make that part start again';
 
 CREATE TABLE reconciliation_runs (
@@ -2785,6 +2742,18 @@ CREATE TABLE status_notes (
 COMMENT ON TABLE status_notes IS 'What operators say on the status page; the author is not shown there';
 COMMENT ON COLUMN status_notes.incident IS 'The minute in which it began; null for an announcement';
 
+CREATE TABLE status_rows (
+  account_id bigint NOT NULL,
+  sequence bigint NOT NULL,
+  order_id bigint NOT NULL,
+  changed_at timestamp with time zone NOT NULL,
+  status smallint NOT NULL
+) PARTITION BY RANGE (changed_at);
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON status_rows FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+COMMENT ON TABLE status_rows IS 'Some of the rows of the view order_status_changes';
+COMMENT ON COLUMN status_rows.sequence IS 'Journal sequence';
+COMMENT ON COLUMN status_rows.status IS 'SBE OrderStatus: 1 new, its trigger fired; 4 cancelled, 6 expired. The reason is in orders';
+
 CREATE TABLE trades (
   trade_id bigint NOT NULL,
   sequence bigint NOT NULL,
@@ -2805,11 +2774,9 @@ CREATE TABLE trades (
   volume bigint
 ) PARTITION BY RANGE (traded_at);
 CREATE INDEX trades_instrument ON trades USING btree (instrument_id, trade_id);
-CREATE INDEX trades_maker_account ON trades USING btree (maker_account, trade_id);
 CREATE INDEX trades_maker_market ON trades USING btree (maker_account, instrument_id, trade_id NULLS FIRST);
 CREATE INDEX trades_maker_order ON trades USING btree (maker_order_id, trade_id);
 CREATE INDEX trades_sequence ON trades USING brin (sequence) WITH (pages_per_range='16', autosummarize='on');
-CREATE INDEX trades_taker_account ON trades USING btree (taker_account, trade_id);
 CREATE INDEX trades_taker_market ON trades USING btree (taker_account, instrument_id, trade_id NULLS FIRST);
 CREATE INDEX trades_taker_order ON trades USING btree (taker_order_id, trade_id);
 CREATE INDEX trades_time ON trades USING brin (traded_at) WITH (pages_per_range='16', autosummarize='on');
@@ -3193,28 +3160,6 @@ CREATE VIEW auctions_decimal AS
    FROM auctions a
      JOIN instruments i USING (instrument_id);
 
-CREATE VIEW balance_differences AS
- SELECT account_id, asset_id, COALESCE(b.total, 0::numeric) AS balance,
-    COALESCE(e.total, 0::numeric) AS ledger
-   FROM ( SELECT balances.account_id, balances.asset_id,
-            balances.available::numeric + balances.held::numeric AS total
-           FROM balances) b
-     FULL JOIN ( SELECT parts.account_id, parts.asset_id, sum(parts.amount) AS total
-           FROM ( SELECT opening_balances.account_id, opening_balances.asset_id,
-                    opening_balances.amount
-                   FROM opening_balances
-                UNION ALL
-                 SELECT ledger_entries.account_id, ledger_entries.asset_id,
-                    sum(ledger_entries.amount) AS sum
-                   FROM ledger_entries
-                  WHERE ledger_entries.sequence > (( SELECT opening_position.sequence
-                           FROM opening_position))
-                  GROUP BY ledger_entries.account_id, ledger_entries.asset_id) parts
-          WHERE parts.account_id >= 0
-          GROUP BY parts.account_id, parts.asset_id) e USING (account_id, asset_id)
-  WHERE COALESCE(b.total, 0::numeric) <> COALESCE(e.total, 0::numeric);
-COMMENT ON VIEW balance_differences IS 'Accounts whose balance is not the sum of their entries, 10^-8; must be empty';
-
 CREATE VIEW balances_decimal AS
  SELECT b.account_id, a.name AS asset, decimal8(b.available) AS available, decimal8(b.held) AS held,
     decimal8(b.available) + decimal8(b.held) AS total, b.sequence
@@ -3325,22 +3270,6 @@ CREATE VIEW instrument_history AS
   WHERE a.event = ANY (ARRAY['InstrumentCreated'::text, 'InstrumentStatusChanged'::text, 'InstrumentRulesChanged'::text]);
 COMMENT ON VIEW instrument_history IS 'Every change of an instrument''s status and rules';
 
-CREATE VIEW ledger_entries_decimal AS
- SELECT e.sequence, e.entry, e.account_id, c.name AS counter_account, a.name AS asset,
-    decimal8(e.amount) AS amount, entry_kind_name(e.kind) AS kind, e.booked_at
-   FROM ledger_entries e
-     JOIN assets a USING (asset_id)
-     LEFT JOIN counter_accounts c USING (account_id);
-
-CREATE VIEW ledger_imbalances AS
- SELECT sequence, asset_id, sum(amount) AS amount
-   FROM ledger_entries
-  WHERE sequence > (( SELECT opening_position.sequence
-           FROM opening_position))
-  GROUP BY sequence, asset_id
- HAVING sum(amount) <> 0::numeric;
-COMMENT ON VIEW ledger_imbalances IS 'Events whose entries do not sum to zero, 10^-8; must be empty';
-
 CREATE VIEW lost_payments AS
  SELECT f.account_id, f.withdrawal_id, f.asset, f.amount, NULL::text AS address,
     regexp_replace(f.transaction_id, '^0x'::text, ''::text) AS transaction_id
@@ -3376,10 +3305,10 @@ CREATE VIEW network_deposits_decimal AS
      LEFT JOIN deposits l USING (deposit_id);
 
 CREATE VIEW order_heads AS
- SELECT orders.order_id, orders.account_id, orders.instrument_id, orders.status,
-    orders.last_sequence, orders.created_at, true AS is_head, NULL::smallint[] AS member_ids,
-    NULL::smallint[] AS member_ends
-   FROM orders
+ SELECT early_orders.order_id, early_orders.account_id, early_orders.instrument_id,
+    early_orders.status, early_orders.last_sequence, early_orders.created_at, true AS is_head,
+    NULL::smallint[] AS member_ids, NULL::smallint[] AS member_ends
+   FROM early_orders
 UNION ALL
  SELECT order_rows.order_id, order_rows.account_id, order_rows.instrument_id, order_rows.status,
     order_rows.last_sequence, order_rows.created_at, order_rows.is_head, order_rows.member_ids,
@@ -3387,32 +3316,18 @@ UNION ALL
    FROM order_rows;
 COMMENT ON VIEW order_heads IS 'For paging through an account''s orders: select is_head, and apply orders_of_group';
 
-CREATE VIEW orders_decimal AS
- SELECT o.order_id, o.account_id, o.client_order_id, i.symbol, side_name(o.side) AS side,
-    order_type_name(o.order_type) AS order_type,
-    time_in_force_name(o.time_in_force) AS time_in_force, decimal8(o.price) AS price,
-    decimal8(o.quantity) AS quantity, decimal8(o.filled_quantity) AS filled_quantity,
-    decimal8(o.filled_notional) AS filled_notional,
-        CASE
-            WHEN o.filled_quantity > 0 THEN round(o.filled_notional::numeric / o.filled_quantity::numeric, 8)
-            ELSE NULL::numeric
-        END AS average_price,
-    decimal8(o.fee) AS fee, order_status_name(o.status) AS status,
-    cancel_reason_name(o.cancel_reason) AS cancel_reason, o.accepted_sequence, o.last_sequence,
-    o.created_at, o.updated_at, decimal8(o.stop_price) AS stop_price,
-    decimal8(o.display_quantity) AS display_quantity, decimal8(o.quote_amount) AS quote_amount,
-    decimal8(o.trailing_offset) AS trailing_offset, o.trailing_rate, o.linked_order_id,
-    o.expire_time, o.triggered_at, decimal8(o.reduced_quantity) AS reduced_quantity,
-    (o.flags & 1) > 0 AS post_only, (o.flags & 2) > 0 AS reduce_only,
-    (o.flags & 4) > 0 AS mass_quote,
-        CASE
-            WHEN o.status <> ALL (ARRAY[1, 2]) THEN NULL::text
-            WHEN o.order_type > 2 AND o.triggered_at IS NULL OR o.awaits_book THEN 'trigger'::text
-            ELSE 'book'::text
-        END AS waits_in
-   FROM orders o
-     JOIN instruments i USING (instrument_id);
-COMMENT ON COLUMN orders_decimal.waits_in IS 'Of an open order: book, or trigger while it waits outside the book for its stop price, its entry or liquidity';
+CREATE VIEW order_status_changes AS
+ SELECT status_rows.account_id, status_rows.sequence, status_rows.order_id, status_rows.changed_at,
+    status_rows.status
+   FROM status_rows
+UNION ALL
+ SELECT order_rows.account_id, order_rows.last_sequence AS sequence, order_rows.order_id,
+    order_rows.updated_at AS changed_at, order_rows.status
+   FROM order_rows
+  WHERE order_rows.status = ANY (ARRAY[4, 6]);
+COMMENT ON VIEW order_status_changes IS 'When the trigger of an order fired, and when an order was cancelled or expired; append-only';
+COMMENT ON COLUMN order_status_changes.sequence IS 'Journal sequence';
+COMMENT ON COLUMN order_status_changes.status IS 'SBE OrderStatus: 1 new, its trigger fired; 4 cancelled, 6 expired. The reason is in orders';
 
 CREATE VIEW payment_hold AS
  SELECT 'restore'::text AS cause, held_at AS changed_at
@@ -3535,10 +3450,9 @@ CREATE VIEW settlement_wallets_decimal AS
   ORDER BY wallet_id;
 
 CREATE VIEW status_heads AS
- SELECT order_status_changes.account_id, order_status_changes.sequence,
-    order_status_changes.order_id, order_status_changes.changed_at, order_status_changes.status,
-    NULL::smallint[] AS member_ids, NULL::smallint[] AS member_ends
-   FROM order_status_changes
+ SELECT status_rows.account_id, status_rows.sequence, status_rows.order_id, status_rows.changed_at,
+    status_rows.status, NULL::smallint[] AS member_ids, NULL::smallint[] AS member_ends
+   FROM status_rows
 UNION ALL
  SELECT order_rows.account_id, order_rows.ended_sequence AS sequence, order_rows.order_id,
     order_rows.updated_at AS changed_at, order_rows.status, order_rows.member_ids,
@@ -3548,7 +3462,7 @@ COMMENT ON VIEW status_heads IS 'For paging through an account''s status changes
 
 CREATE VIEW stored_entries AS
  SELECT sequence, account_id, amount, booked_at, asset_id, entry, kind
-   FROM ledger_entries;
+   FROM entry_rows;
 COMMENT ON VIEW stored_entries IS 'The ledger entries that are not in trade_entries';
 
 CREATE VIEW trades_decimal AS
@@ -3604,6 +3518,70 @@ CREATE VIEW withdrawals_decimal AS
    FROM withdrawals w
      JOIN assets a USING (asset_id);
 
+CREATE VIEW orders AS
+ SELECT early_orders.order_id, early_orders.account_id, early_orders.instrument_id,
+    early_orders.price, early_orders.quantity, early_orders.filled_quantity,
+    early_orders.filled_notional, early_orders.fee, early_orders.accepted_sequence,
+    early_orders.last_sequence, early_orders.created_at, early_orders.updated_at, early_orders.actor,
+    early_orders.maker_rate, early_orders.taker_rate, early_orders.flags, early_orders.side,
+    early_orders.order_type, early_orders.time_in_force, early_orders.self_trade_prevention,
+    early_orders.status, early_orders.cancel_reason, early_orders.request_id,
+    early_orders.client_order_id, early_orders.stop_price, early_orders.display_quantity,
+    early_orders.quote_amount, early_orders.trailing_offset, early_orders.linked_order_id,
+    early_orders.expire_time, early_orders.triggered_at, early_orders.reduced_quantity,
+    early_orders.trailing_rate, early_orders.list_id, early_orders.list_type, early_orders.list_size,
+    early_orders.client_list_id, early_orders.awaits_book
+   FROM early_orders
+UNION ALL
+ SELECT compact_orders.order_id, compact_orders.account_id, compact_orders.instrument_id,
+    compact_orders.price, compact_orders.quantity, compact_orders.filled_quantity,
+    compact_orders.filled_notional, compact_orders.fee, compact_orders.accepted_sequence,
+    compact_orders.last_sequence, compact_orders.created_at, compact_orders.updated_at,
+    compact_orders.actor, compact_orders.maker_rate, compact_orders.taker_rate, compact_orders.flags,
+    compact_orders.side, compact_orders.order_type, compact_orders.time_in_force,
+    compact_orders.self_trade_prevention, compact_orders.status, compact_orders.cancel_reason,
+    compact_orders.request_id, compact_orders.client_order_id, compact_orders.stop_price,
+    compact_orders.display_quantity, compact_orders.quote_amount, compact_orders.trailing_offset,
+    compact_orders.linked_order_id, compact_orders.expire_time, compact_orders.triggered_at,
+    compact_orders.reduced_quantity, compact_orders.trailing_rate, compact_orders.list_id,
+    compact_orders.list_type, compact_orders.list_size, compact_orders.client_list_id,
+    compact_orders.awaits_book
+   FROM compact_orders;
+COMMENT ON VIEW orders IS 'Every accepted order, its latest state. order_amendments and trades have its history';
+COMMENT ON COLUMN orders.price IS 'Quote units per base unit, 10^-8: limit price; the protection price of what is or becomes a market order';
+COMMENT ON COLUMN orders.quantity IS 'Base units, 10^-8: total, filled part included, as amended and less what the exchange took off it';
+COMMENT ON COLUMN orders.filled_quantity IS 'Base units, 10^-8. While the order is open, quantity - filled_quantity is';
+COMMENT ON COLUMN orders.filled_notional IS 'Quote units, 10^-8: sum over the fills of price x quantity';
+COMMENT ON COLUMN orders.fee IS 'Quote units, 10^-8: charged so far, less rebates; may be negative';
+COMMENT ON COLUMN orders.accepted_sequence IS 'Journal sequence of its first event';
+COMMENT ON COLUMN orders.last_sequence IS 'Journal sequence of its latest event';
+COMMENT ON COLUMN orders.actor IS 'API key that placed it; 0: a demo request or the operator';
+COMMENT ON COLUMN orders.maker_rate IS 'Parts per million, frozen at acceptance';
+COMMENT ON COLUMN orders.taker_rate IS 'Parts per million, frozen at acceptance';
+COMMENT ON COLUMN orders.flags IS 'SBE OrderFlags bits: 1 post only, 2 reduce only, 4 of a mass quote';
+COMMENT ON COLUMN orders.side IS 'SBE Side: 1 buy, 2 sell';
+COMMENT ON COLUMN orders.order_type IS 'SBE OrderType: 1 limit, 2 market, 3 stop, 4 stop limit, 5 take profit, 6 take profit limit, 7 trailing stop';
+COMMENT ON COLUMN orders.time_in_force IS 'SBE TimeInForce: 1 GTC, 2 IOC, 3 FOK, 4 GTD, 5 DAY';
+COMMENT ON COLUMN orders.self_trade_prevention IS 'SBE SelfTradePrevention: 1 cancel newest, 2 cancel oldest, 3 cancel both, 4 decrement and cancel';
+COMMENT ON COLUMN orders.status IS 'SBE OrderStatus: 1 new, 2 partially filled, 3 filled, 4 cancelled, 6 expired; 1 and 2 are open';
+COMMENT ON COLUMN orders.cancel_reason IS 'SBE CancelReason, cancel_reason_name(cancel_reason) in words; null unless cancelled or expired';
+COMMENT ON COLUMN orders.request_id IS 'The 128-bit id of the command that placed it';
+COMMENT ON COLUMN orders.stop_price IS 'Trigger price, quote units per base unit, 10^-8; a trailing stop''s first one, once triggered where it had come to;
+   null: not an order that waits';
+COMMENT ON COLUMN orders.display_quantity IS 'Iceberg: base units, 10^-8, displayed at a time; null: all';
+COMMENT ON COLUMN orders.quote_amount IS 'Market buy by amount: quote units, 10^-8, fees included; null: by quantity';
+COMMENT ON COLUMN orders.trailing_offset IS 'Trailing stop: distance as a price, 10^-8; null: none, or by rate';
+COMMENT ON COLUMN orders.linked_order_id IS 'One-cancels-the-other: the other leg; null: none';
+COMMENT ON COLUMN orders.expire_time IS 'GTD and DAY: when it expires; null: when cancelled';
+COMMENT ON COLUMN orders.triggered_at IS 'When a stop or take-profit order entered the market; null: it has not';
+COMMENT ON COLUMN orders.reduced_quantity IS 'Base units, 10^-8: what the exchange took off it (order_reductions); quantity is less that';
+COMMENT ON COLUMN orders.trailing_rate IS 'Trailing stop: distance in parts per million; null: none, or by amount';
+COMMENT ON COLUMN orders.list_id IS 'The id of the first order of its list; the others follow without a gap. Null: none';
+COMMENT ON COLUMN orders.list_type IS 'SBE ListType: 1 oco, 2 oto, 3 bracket; null without a list';
+COMMENT ON COLUMN orders.list_size IS 'Orders in its list; null without a list';
+COMMENT ON COLUMN orders.client_list_id IS 'The client''s name for its list; null: none';
+COMMENT ON COLUMN orders.awaits_book IS 'It has not rested since it was placed as an exit, triggered, or taken out of the order book';
+
 CREATE VIEW paused_assets AS
  SELECT withdrawal_pauses_open.asset
    FROM withdrawal_pauses_open
@@ -3638,6 +3616,21 @@ UNION ALL
    FROM booked,
     LATERAL entries_of_fees(booked.notional, booked.maker_fee, booked.taker_fee, booked.quote_asset) e(amount, asset_id, entry, kind);
 COMMENT ON VIEW trade_entries IS 'The ledger entries that the compact layout derives from trades';
+
+CREATE VIEW ledger_entries AS
+ SELECT entry_rows.sequence, entry_rows.account_id, entry_rows.amount, entry_rows.booked_at,
+    entry_rows.asset_id, entry_rows.entry, entry_rows.kind
+   FROM entry_rows
+UNION ALL
+ SELECT trade_entries.sequence, trade_entries.account_id, trade_entries.amount,
+    trade_entries.booked_at, trade_entries.asset_id, trade_entries.entry, trade_entries.kind
+   FROM trade_entries;
+COMMENT ON VIEW ledger_entries IS 'Double entry, append-only: the entries of an event sum to zero for each asset; those of an account sum to its balance';
+COMMENT ON COLUMN ledger_entries.sequence IS 'Journal sequence of the event';
+COMMENT ON COLUMN ledger_entries.account_id IS 'An account, or below zero one of counter_accounts';
+COMMENT ON COLUMN ledger_entries.amount IS 'Asset units, 10^-8, signed: change of the account''s total (available + held)';
+COMMENT ON COLUMN ledger_entries.entry IS 'Number of the entry within its event, from 1';
+COMMENT ON COLUMN ledger_entries.kind IS '1 trade, 2 fee or rebate, 3 deposit, 4 adjustment, 5 withdrawal, 6 transfer';
 
 CREATE VIEW open_withdrawals AS
  SELECT w.withdrawal_id, w.account_id, a.name AS asset, w.amount, w.fee, w.address, w.beneficiary,
@@ -3753,3 +3746,68 @@ COMMENT ON COLUMN open_withdrawals.payer IS 'As in withdrawal_claims. Null until
 COMMENT ON COLUMN open_withdrawals.stop_reason IS 'Why it is to be refunded; null unless it is';
 COMMENT ON COLUMN open_withdrawals.may_be_paid IS 'False only if no payer can have taken it';
 COMMENT ON COLUMN open_withdrawals.is_signed IS 'The adapter has a payment for it, which goes on despite any obstacle';
+
+CREATE VIEW orders_decimal AS
+ SELECT o.order_id, o.account_id, o.client_order_id, i.symbol, side_name(o.side) AS side,
+    order_type_name(o.order_type) AS order_type,
+    time_in_force_name(o.time_in_force) AS time_in_force, decimal8(o.price) AS price,
+    decimal8(o.quantity) AS quantity, decimal8(o.filled_quantity) AS filled_quantity,
+    decimal8(o.filled_notional) AS filled_notional,
+        CASE
+            WHEN o.filled_quantity > 0 THEN round(o.filled_notional::numeric / o.filled_quantity::numeric, 8)
+            ELSE NULL::numeric
+        END AS average_price,
+    decimal8(o.fee) AS fee, order_status_name(o.status) AS status,
+    cancel_reason_name(o.cancel_reason) AS cancel_reason, o.accepted_sequence, o.last_sequence,
+    o.created_at, o.updated_at, decimal8(o.stop_price) AS stop_price,
+    decimal8(o.display_quantity) AS display_quantity, decimal8(o.quote_amount) AS quote_amount,
+    decimal8(o.trailing_offset) AS trailing_offset, o.trailing_rate, o.linked_order_id,
+    o.expire_time, o.triggered_at, decimal8(o.reduced_quantity) AS reduced_quantity,
+    (o.flags & 1) > 0 AS post_only, (o.flags & 2) > 0 AS reduce_only,
+    (o.flags & 4) > 0 AS mass_quote,
+        CASE
+            WHEN o.status <> ALL (ARRAY[1, 2]) THEN NULL::text
+            WHEN o.order_type > 2 AND o.triggered_at IS NULL OR o.awaits_book THEN 'trigger'::text
+            ELSE 'book'::text
+        END AS waits_in
+   FROM orders o
+     JOIN instruments i USING (instrument_id);
+COMMENT ON COLUMN orders_decimal.waits_in IS 'Of an open order: book, or trigger while it waits outside the book for its stop price, its entry or liquidity';
+
+CREATE VIEW balance_differences AS
+ SELECT account_id, asset_id, COALESCE(b.total, 0::numeric) AS balance,
+    COALESCE(e.total, 0::numeric) AS ledger
+   FROM ( SELECT balances.account_id, balances.asset_id,
+            balances.available::numeric + balances.held::numeric AS total
+           FROM balances) b
+     FULL JOIN ( SELECT parts.account_id, parts.asset_id, sum(parts.amount) AS total
+           FROM ( SELECT opening_balances.account_id, opening_balances.asset_id,
+                    opening_balances.amount
+                   FROM opening_balances
+                UNION ALL
+                 SELECT ledger_entries.account_id, ledger_entries.asset_id,
+                    sum(ledger_entries.amount) AS sum
+                   FROM ledger_entries
+                  WHERE ledger_entries.sequence > (( SELECT opening_position.sequence
+                           FROM opening_position))
+                  GROUP BY ledger_entries.account_id, ledger_entries.asset_id) parts
+          WHERE parts.account_id >= 0
+          GROUP BY parts.account_id, parts.asset_id) e USING (account_id, asset_id)
+  WHERE COALESCE(b.total, 0::numeric) <> COALESCE(e.total, 0::numeric);
+COMMENT ON VIEW balance_differences IS 'Accounts whose balance is not the sum of their entries, 10^-8; must be empty';
+
+CREATE VIEW ledger_entries_decimal AS
+ SELECT e.sequence, e.entry, e.account_id, c.name AS counter_account, a.name AS asset,
+    decimal8(e.amount) AS amount, entry_kind_name(e.kind) AS kind, e.booked_at
+   FROM ledger_entries e
+     JOIN assets a USING (asset_id)
+     LEFT JOIN counter_accounts c USING (account_id);
+
+CREATE VIEW ledger_imbalances AS
+ SELECT sequence, asset_id, sum(amount) AS amount
+   FROM ledger_entries
+  WHERE sequence > (( SELECT opening_position.sequence
+           FROM opening_position))
+  GROUP BY sequence, asset_id
+ HAVING sum(amount) <> 0::numeric;
+COMMENT ON VIEW ledger_imbalances IS 'Events whose entries do not sum to zero, 10^-8; must be empty';

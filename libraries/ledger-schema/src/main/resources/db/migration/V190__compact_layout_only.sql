@@ -23,5 +23,5 @@ BEGIN
 END $$;
 COMMENT ON FUNCTION switch_layout IS 'Switches to the compact layout, or changes nothing. A migration has called it';
 
--- These triggers stopped builds that cannot run at encoding version 13.
-DROP FUNCTION refuse_older_build, refuse_older_archiver CASCADE;
+-- Its triggers stopped builds that cannot run at encoding version 13.
+DROP FUNCTION refuse_older_build CASCADE;

@@ -226,7 +226,6 @@ final class AdminTranslator {
         final AuditDetails details =
                 new AuditDetails("EncodingVersionChanged").number("encodingVersion", event.encodingVersion());
         batch.audit(sequence, time, null, event.origin(), details);
-        batch.encodingVersion = event.encodingVersion();
     }
 
     static void onCapacity(

@@ -73,17 +73,16 @@ final class BatchOrderRows {
     }
 
     /** Sends the new orders as part of the connection's transaction. Reads nothing that earlier batches write. */
-    void writeNew(final Connection connection, final LedgerLayout layout) throws SQLException {
-        OrderInserts.write(connection, layout.newOrders(), created);
+    void writeNew(final Connection connection) throws SQLException {
+        OrderInserts.write(connection, created);
     }
 
     /** Sends the other rows as part of the connection's transaction. All earlier batches must have committed. */
-    void writeChanges(final Connection connection, final LedgerLayout layout, final Partitions partitions)
-            throws SQLException {
+    void writeChanges(final Connection connection, final Partitions partitions) throws SQLException {
         for (final OrderRow row : created) {
             partitions.created(row.orderId, TimeUnit.NANOSECONDS.toMicros(row.createdAtNs));
         }
         ChangedOrders.write(connection, partitions, changed);
-        statusChanges.write(connection, layout, List.of(changed, created));
+        statusChanges.write(connection, partitions, changed);
     }
 }

@@ -50,8 +50,6 @@ final class BatchTransactions implements AutoCloseable {
     private final WriteStep.Listener steps;
     private final Partitions partitions = new Partitions();
     private final CandlePeriods candlePeriods = new CandlePeriods();
-    /** The layout of the last batch. There is no way back from the compact one. */
-    private LedgerLayout layout = LedgerLayout.ORIGINAL;
 
     /** The open transactions that overlap, in journal order; empty while batches are written one at a time. */
     private final Deque<CopyAhead> copies = new ArrayDeque<>();
@@ -141,13 +139,12 @@ final class BatchTransactions implements AutoCloseable {
     }
 
     /**
-     * Whether the batch at an index can overlap its predecessor. The switch of the layout and new partitions change the
-     * tables, which a transaction that is already open would block or fail to see.
+     * Whether the batch at an index can overlap its predecessor. New partitions change the tables,
+     * which a transaction that is already open would block or fail to see.
      */
     private boolean canOverlap(final List<JournalBatch> batches, final int index) {
         return index < batches.size()
                 && batches.get(index).orders.hasNew()
-                && layout.isCompact()
                 && partitions.existFor(batches.get(index - 1).days())
                 && partitions.existFor(batches.get(index).days());
     }
@@ -171,7 +168,7 @@ final class BatchTransactions implements AutoCloseable {
     }
 
     private void startCopy(final JournalBatch batch, final Connection connection) {
-        copies.addLast(new CopyAhead(batch, connection, layout, copies.peekLast(), copyThreads, callTimeoutS));
+        copies.addLast(new CopyAhead(batch, connection, copies.peekLast(), copyThreads, callTimeoutS));
     }
 
     private boolean writeAlone(final JournalBatch batch, final long token, final SQLException refusal)
@@ -202,20 +199,17 @@ final class BatchTransactions implements AutoCloseable {
 
     /** Writes all rows that have not been copied ahead. */
     private void writeRows(final Connection connection, final JournalBatch batch) throws SQLException {
-        if (!layout.isCompact()) {
-            layout = LedgerLayout.read(connection);
-        }
-        partitions.ensure(connection, layout, batch.days());
+        partitions.ensure(connection, batch.days());
         batch.reference.write(connection);
         if (copies.isEmpty()) {
-            batch.orders.writeNew(connection, layout);
+            batch.orders.writeNew(connection);
         }
-        batch.orders.writeChanges(connection, layout, partitions);
+        batch.orders.writeChanges(connection, partitions);
         steps.reached(WriteStep.AFTER_ORDERS);
         if (copies.isEmpty()) {
             batch.writeTrades(connection);
         }
-        batch.ledger.write(connection, layout);
+        batch.ledger.write(connection);
         steps.reached(WriteStep.AFTER_LEDGER);
         batch.writeRecords(connection);
         batch.balances.write(connection);

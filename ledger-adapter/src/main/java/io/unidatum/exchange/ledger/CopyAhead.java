@@ -44,7 +44,6 @@ final class CopyAhead {
     CopyAhead(
             final JournalBatch batch,
             final Connection connection,
-            final LedgerLayout layout,
             final CopyAhead previous,
             final Executor threads,
             final int timeoutS) {
@@ -54,7 +53,7 @@ final class CopyAhead {
         final CompletableFuture<Void> orders = CompletableFuture.runAsync(
                 unchecked(() -> {
                     Sql.execute(connection, BEGIN);
-                    batch.orders.writeNew(connection, layout);
+                    batch.orders.writeNew(connection);
                 }),
                 threads);
         // The previous copy reports its own failure, because a failure is judged by the state of its connection.

@@ -31,7 +31,6 @@ final class CopyRows {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(INITIAL_CAPACITY);
     private int length;
     private int rows;
-    private boolean omitsZeroAmounts;
     /** The COPY that {@link #sendAhead} has started; otherwise null. */
     private CopyIn started;
 
@@ -40,11 +39,6 @@ final class CopyRows {
         this.columns = columns.length;
         buffer.putBytes(0, HEADER);
         length = HEADER.length;
-    }
-
-    /** Sets whether {@link #putAmount} writes NULL for 0, which takes no space. */
-    void omitZeroAmounts(final boolean omits) {
-        omitsZeroAmounts = omits;
     }
 
     /** Begins a row. The caller then writes its fields in column order. */
@@ -111,9 +105,9 @@ final class CopyRows {
         return value == nullValue ? putNull() : putLong(value);
     }
 
-    /** Writes a bigint that is often 0. */
+    /** Writes a bigint that is often 0, as NULL in that case, which takes no space. */
     CopyRows putAmount(final long value) {
-        return omitsZeroAmounts ? putLongOrNull(value, 0) : putLong(value);
+        return putLongOrNull(value, 0);
     }
 
     /** Writes a smallint array with one element for each item. There must be at least one. */

@@ -141,7 +141,6 @@ final class JournalAcknowledger implements Agent {
                         + ", which is older than the retained journal, or "
                         + "belongs to another exchange: if reading stops, "
                         + "restore a newer backup";
-            case UNSUPPORTED -> "the exchange uses an encoding version before 3";
             default -> "the cluster refused it: " + reason;
         };
     }

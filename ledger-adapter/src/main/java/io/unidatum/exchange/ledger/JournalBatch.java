@@ -89,9 +89,6 @@ final class JournalBatch {
     /** Set if the batch has a trade that was reported to the {@link DecListener}. */
     boolean hasDecTrade;
 
-    /** The encoding version that an event of this batch switches on; 0 if none does. */
-    int encodingVersion;
-
     private StartPoint origin;
     private JournalPoint start;
     private JournalPoint lastFrame;
@@ -127,7 +124,6 @@ final class JournalBatch {
         isSealed = false;
         isUrgent = false;
         hasDecTrade = false;
-        encodingVersion = 0;
     }
 
     /** Records the end of a frame. */

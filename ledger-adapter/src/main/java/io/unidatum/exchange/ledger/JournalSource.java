@@ -9,6 +9,9 @@ public interface JournalSource {
     /** Starts reading after a point. One thread polls and closes the feed; the handler is called from its polls. */
     Feed open(JournalPoint startAfter, JournalHandler handler);
 
+    /** Returns the encoding version that the exchange has reached; 0 if that is unknown. May block for seconds. */
+    int encodingVersion();
+
     /** An open journal reader. */
     interface Feed extends AutoCloseable {
         /** Delivers a bounded number of frames to the handler, and returns the work count. */

@@ -41,7 +41,6 @@ public final class LedgerAdapter implements AutoCloseable {
     /** How often to check whether an acknowledgement is due. */
     private static final long ACKNOWLEDGER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** How often to check whether a new term has caught up with the cluster. */
     /** How long the lease's thread sleeps while it has no connection to listen on. */
     private static final long LEASE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -94,6 +93,7 @@ public final class LedgerAdapter implements AutoCloseable {
         store = new LedgerStore(context, steps, LedgerStore.LOCK_KEY, new CommitTrace(tracing));
         writer = new LedgerWriter(
                 store,
+                new UpgradeGate(context, source),
                 exchange,
                 faults,
                 terms,

@@ -57,6 +57,9 @@ public final class LedgerContext extends ComponentContext {
 
     public TraceSettings trace = TraceSettings.OFF;
 
+    /** Whether the database and the cluster are throwaway copies, which may be at any encoding version. */
+    public boolean isScratchCopy;
+
     /** The maximum size of the connection pool that the companions share. */
     int poolSize = 4;
 

@@ -8,6 +8,7 @@ import io.unidatum.exchange.runtime.health.DiagnosedHealth;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.runtime.health.HealthStatus;
 import io.unidatum.exchange.runtime.health.LedgerHealth;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +56,11 @@ final class LedgerHealthReporter {
         final boolean standsBy = state.role() == WriterState.Role.STANDBY;
         final long sequence = standsBy ? received : state.committed().sequence();
         final Map<String, DiagnosedHealth> parts = new LinkedHashMap<>();
-        parts.put(writer.layout().name(), writer.layout().health());
         sections.forEach(section -> parts.put(section.name(), section.health()));
 
-        Diagnosis diagnosis = diagnose(problem.isEmpty(), standsBy, reader.journal() == HealthStatus.UP, parts);
+        Diagnosis diagnosis = state.awaitsUpgrade()
+                ? Diagnosis.degraded(UpgradeWindow.AWAITS_UPGRADE)
+                : diagnose(problem.isEmpty(), standsBy, reader.journal() == HealthStatus.UP, parts);
         for (final DiagnosedHealth part : parts.values()) {
             diagnosis = diagnosis.unlessStuck(part);
         }

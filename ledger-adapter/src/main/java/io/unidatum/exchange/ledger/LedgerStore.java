@@ -1,7 +1,6 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.journal.JournalPoint;
-import io.unidatum.exchange.runtime.postgres.Migrations;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import java.sql.Connection;
@@ -9,8 +8,6 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
 
 /**
@@ -74,7 +71,6 @@ final class LedgerStore implements AutoCloseable {
         """;
 
     private final DataSource dataSource;
-    private final DataSource migrations;
     private final WriteStep.Listener steps;
     private final CommitTrace trace;
     private final int lockKey;
@@ -94,21 +90,14 @@ final class LedgerStore implements AutoCloseable {
     LedgerStore(
             final LedgerContext context, final WriteStep.Listener steps, final int lockKey, final CommitTrace trace) {
         dataSource = PostgresAccess.direct(context);
-        migrations = PostgresAccess.withoutTimeout(context);
         callTimeoutS = context.callTimeoutS;
         this.trace = trace;
         this.lockKey = lockKey;
         this.steps = steps;
     }
 
-    /**
-     * Runs the migrations without a timeout, then opens the connection.
-     *
-     * @param onMigration called before each migration starts.
-     * @param onBlocked told which sessions hold a lock that a migration needs.
-     */
-    void open(final Consumer<String> onMigration, final Consumer<String> onBlocked) throws SQLException {
-        Migrations.applyToLedger(migrations, onBlocked, new MigrationWatch(onMigration));
+    /** Opens the connection. The database must be migrated. */
+    void open() throws SQLException {
         connection = dataSource.getConnection();
         batches = new BatchTransactions(connection, dataSource, callTimeoutS, steps);
         PostgresAccess.prepareForBatches(connection);
@@ -236,54 +225,6 @@ final class LedgerStore implements AutoCloseable {
             trace.onCommitted(waiting.get(0).orders, beganNs);
         }
         return isWritten;
-    }
-
-    /**
-     * Attempts the switch to the compact layout, in a transaction of its own.
-     *
-     * @return why it is not possible now; empty if it has been made.
-     */
-    Optional<String> switchLayout() throws SQLException {
-        batches.endOverlap();
-        steps.reached(WriteStep.BEFORE_SWITCH);
-        final Optional<String> hindrance = LayoutChange.attempt(connection);
-        if (hindrance.isPresent()) {
-            connection.rollback();
-            return hindrance;
-        }
-        steps.reached(WriteStep.BEFORE_SWITCH_COMMIT);
-        Sql.commit(connection);
-        steps.reached(WriteStep.AFTER_SWITCH);
-        return Optional.empty();
-    }
-
-    /**
-     * Drops the indexes of trades by account alone.
-     *
-     * @return why that is not possible now, in which case nothing has changed.
-     */
-    Optional<String> dropAccountIndexes() throws SQLException {
-        batches.endOverlap();
-        final Optional<String> hindrance = AccountIndexes.drop(connection);
-        if (hindrance.isPresent()) {
-            connection.rollback();
-        } else {
-            Sql.commit(connection);
-        }
-        return hindrance;
-    }
-
-    boolean hasAccountIndexes() throws SQLException {
-        return transact(() -> AccountIndexes.exist(connection));
-    }
-
-    boolean isLayoutSwitched() throws SQLException {
-        return transact(() -> LedgerLayout.read(connection).isCompact());
-    }
-
-    /** Returns the last encoding version that the stored events have switched on; 0 if there is none. */
-    long encodingVersion() throws SQLException {
-        return transact(() -> StoredEncoding.version(connection));
     }
 
     /** Checks that PostgreSQL still responds. */

@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -10,7 +11,6 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
-import org.flywaydb.core.api.FlywayException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,16 +22,13 @@ import org.slf4j.LoggerFactory;
 final class LedgerWriter implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerWriter.class);
 
-    /** The SQL states of a connection that fails, is refused, or meets a server that is starting or stopping. */
-    private static final String CONNECTION_FAILURE = "(08|28|53|57P).*";
-
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long STANDBY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LedgerStore store;
-    private final LayoutSwitch layout;
+    private final UpgradeGate gate;
     private final BatchExchange exchange;
     private final FaultListener faults;
     private final Terms terms;
@@ -65,6 +62,7 @@ final class LedgerWriter implements Agent {
      */
     LedgerWriter(
             final LedgerStore store,
+            final UpgradeGate gate,
             final BatchExchange exchange,
             final FaultListener faults,
             final Terms terms,
@@ -75,6 +73,7 @@ final class LedgerWriter implements Agent {
             final NanoClock clock,
             final EpochClock epochClock) {
         this.store = store;
+        this.gate = gate;
         this.exchange = exchange;
         this.faults = faults;
         this.terms = terms;
@@ -84,7 +83,6 @@ final class LedgerWriter implements Agent {
         this.onCommitted = onCommitted;
         this.clock = clock;
         this.epochClock = epochClock;
-        layout = new LayoutSwitch(store, clock);
         notBeforeNs = clock.nanoTime();
     }
 
@@ -101,7 +99,7 @@ final class LedgerWriter implements Agent {
         }
         try {
             return term == null ? activate() : write();
-        } catch (final SQLException | FlywayException ex) {
+        } catch (final SQLException ex) {
             onPostgresDown(ex);
             return 0;
         } catch (final RuntimeException ex) {
@@ -126,11 +124,6 @@ final class LedgerWriter implements Agent {
         return state;
     }
 
-    /** Reports on the switch to the compact layout. Thread safe. */
-    HealthSection layout() {
-        return layout;
-    }
-
     /** Whether the writer is active and has nothing to do until the next batch or ping. Writer thread only. */
     boolean awaitsBatch() {
         return term != null && isAnnounced && exchange.peek() == null;
@@ -140,9 +133,13 @@ final class LedgerWriter implements Agent {
         if (clock.nanoTime() - notBeforeNs < 0) {
             return 0;
         }
+        if (!store.isOpen() && !gate.pass(this::onMigration)) {
+            awaitUpgrade();
+            return 0;
+        }
         state = state.busySince(epochClock.time());
         if (!store.isOpen()) {
-            store.open(this::onMigration, problem -> state = state.down(problem));
+            store.open();
         }
         if (!store.tryLock()) {
             if (store.terminateOwnHolder()) {
@@ -155,7 +152,6 @@ final class LedgerWriter implements Agent {
                 LOGGER.info("event=ledger_standby message=\"another ledger adapter writes; waiting for it to end\"");
             }
             state = state.standby(epochClock.time());
-            layout.onStandby();
             if (store.terminateExpiredHolder(takeOverMs)) {
                 LOGGER.warn(
                         "event=ledger_takeover message=\"the active ledger adapter has been silent for {} ms: its"
@@ -168,7 +164,6 @@ final class LedgerWriter implements Agent {
         }
         final long token = store.promote(terms.supersededToken());
         resume(store.load());
-        layout.onActive();
         isFollowing = false;
         term = terms.begin(token);
         pauseNs = FIRST_PAUSE_NS;
@@ -191,9 +186,17 @@ final class LedgerWriter implements Agent {
         }
     }
 
-    private void onMigration(final String name) {
-        LOGGER.info("event=ledger_migration name=\"{}\"", name);
-        state = state.down("the tables are being migrated: " + name);
+    private void awaitUpgrade() {
+        if (!state.awaitsUpgrade()) {
+            LOGGER.warn("event=ledger_awaits_upgrade message=\"{}\"", UpgradeWindow.AWAITS_UPGRADE);
+        }
+        state = state.awaitingUpgrade(epochClock.time());
+        notBeforeNs = clock.nanoTime() + STANDBY_PAUSE_NS;
+    }
+
+    private void onMigration(final String step) {
+        LOGGER.info("event=ledger_migration message=\"{}\"", step);
+        state = state.down(step);
     }
 
     /**
@@ -262,7 +265,6 @@ final class LedgerWriter implements Agent {
         announceOnceConfirmed();
         final JournalBatch batch = exchange.peek();
         if (batch == null) {
-            layout.poll();
             if (clock.nanoTime() - lastResponseNs > PING_INTERVAL_NS) {
                 state = state.busySince(epochClock.time());
                 store.ping();
@@ -279,8 +281,6 @@ final class LedgerWriter implements Agent {
             return 1;
         }
         state = state.busySince(epochClock.time());
-        layout.onBatch(batch);
-        layout.poll();
         final long startNs = clock.nanoTime();
         if (store.write(exchange.peekForWriting(), term.token())) {
             exchange.wrote(clock.nanoTime() - startNs);
@@ -290,7 +290,6 @@ final class LedgerWriter implements Agent {
             onCommitted.accept(committed.sequence());
         } else if (store.isNewest(term.token())) {
             reload(store.load());
-            layout.onActive();
         } else {
             stepDown();
             return 1;
@@ -304,24 +303,15 @@ final class LedgerWriter implements Agent {
         state = state.active(committed, epochClock.time());
     }
 
-    private void onPostgresDown(final Exception cause) {
+    private void onPostgresDown(final SQLException cause) {
         disconnect();
         notBeforeNs = clock.nanoTime() + pauseNs;
         pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
-        final String problem = String.valueOf(unwrapOutage(cause).getMessage()).strip();
+        final String problem = String.valueOf(cause.getMessage()).strip();
         if (!problem.equals(state.problem())) {
             LOGGER.warn("event=postgres_down message=\"{}\"", problem);
         }
         state = state.down(problem);
-    }
-
-    /** Flyway wraps a failed connection in a report of many lines, which adds nothing to the driver's message. */
-    private static Exception unwrapOutage(final Exception failure) {
-        return failure instanceof FlywayException
-                        && failure.getCause() instanceof SQLException cause
-                        && String.valueOf(cause.getSQLState()).matches(CONNECTION_FAILURE)
-                ? cause
-                : failure;
     }
 
     private void disconnect() {

@@ -30,16 +30,13 @@ final class Partitions {
     private final Set<Long> ensuredDays = new HashSet<>();
     private final List<Range> ranges = new ArrayList<>();
     private final TreeMap<Long, Range> rangeByFirstOrder = new TreeMap<>();
-    private LedgerLayout layout = LedgerLayout.ORIGINAL;
+    /** The lowest id of an order that is not in the early table. */
+    private long firstOrderId;
     /** The partition of the last registered order; null if none was registered since the last load. */
     private Range newest;
 
     /** Creates any missing partitions for the given epoch days, in the connection's transaction. */
-    void ensure(final Connection connection, final LedgerLayout current, final LongHashSet days) throws SQLException {
-        if (!current.equals(layout)) {
-            layout = current;
-            clear();
-        }
+    void ensure(final Connection connection, final LongHashSet days) throws SQLException {
         boolean isNew = false;
         for (final long day : days) {
             if (!ensuredDays.contains(day)) {
@@ -62,7 +59,7 @@ final class Partitions {
     void created(final long orderId, final long createdMicros) {
         if (newest == null || !newest.contains(createdMicros)) {
             for (final Range range : ranges) {
-                if (range.table == layout.newOrders() && range.contains(createdMicros)) {
+                if (range.table == StoredOrderTable.COMPACT && range.contains(createdMicros)) {
                     newest = range;
                     rangeByFirstOrder.put(orderId, range);
                 }
@@ -70,9 +67,13 @@ final class Partitions {
         }
     }
 
+    StoredOrderTable tableOf(final long orderId) {
+        return orderId < firstOrderId ? StoredOrderTable.EARLY : StoredOrderTable.COMPACT;
+    }
+
     /** Returns the partition that an order is in or, if that is unknown, the whole of its table. */
     Range of(final long orderId) {
-        final StoredOrderTable table = layout.tableOf(orderId);
+        final StoredOrderTable table = tableOf(orderId);
         final Map.Entry<Long, Range> entry = rangeByFirstOrder.floorEntry(orderId);
         return entry == null || entry.getValue().table != table
                 ? new Range(table, 0, END_OF_TIME_MICROS)
@@ -90,10 +91,9 @@ final class Partitions {
         ranges.clear();
         rangeByFirstOrder.clear();
         newest = null;
-        if (layout.isCompact()) {
-            load(connection, StoredOrderTable.EARLY);
-        }
-        load(connection, layout.newOrders());
+        firstOrderId = Sql.number(connection, "SELECT first_order_id FROM ledger_layout");
+        load(connection, StoredOrderTable.EARLY);
+        load(connection, StoredOrderTable.COMPACT);
     }
 
     private void load(final Connection connection, final StoredOrderTable table) throws SQLException {

@@ -9,7 +9,7 @@ import org.postgresql.PGConnection;
 
 /**
  * A batch's status changes. The firing of a trigger is always stored. A cancellation or expiry is stored only for an
- * order in the original table, because the compact layout derives it from the order's row. Not thread safe.
+ * order in the early table, because the compact layout derives it from the order's row. Not thread safe.
  */
 final class StatusRows {
     private final List<Change> triggers = new ArrayList<>();
@@ -32,24 +32,20 @@ final class StatusRows {
         triggers.clear();
     }
 
-    /** Sends the triggers, and the endings of the given orders, as part of the connection's transaction. */
-    void write(final Connection connection, final LedgerLayout layout, final List<List<OrderRow>> orderLists)
+    /** Sends the triggers, and the endings of the changed orders, as part of the connection's transaction. */
+    void write(final Connection connection, final Partitions partitions, final List<OrderRow> changed)
             throws SQLException {
         final List<Change> changes = new ArrayList<>(triggers);
-        for (final List<OrderRow> orders : orderLists) {
-            for (final OrderRow order : orders) {
-                final StoredOrderTable table = order.isNew ? layout.newOrders() : layout.tableOf(order.orderId);
-                if (table != StoredOrderTable.COMPACT && order.isCancelledOrExpired()) {
-                    changes.add(Change.latestOf(order, order.status));
-                }
+        for (final OrderRow order : changed) {
+            if (order.isCancelledOrExpired() && partitions.tableOf(order.orderId) == StoredOrderTable.EARLY) {
+                changes.add(Change.latestOf(order, order.status));
             }
         }
         if (changes.isEmpty()) {
             return;
         }
         final PGConnection postgres = connection.unwrap(PGConnection.class);
-        final CopyRows rows =
-                new CopyRows(layout.statusTable(), "account_id", "sequence", "order_id", "changed_at", "status");
+        final CopyRows rows = new CopyRows("status_rows", "account_id", "sequence", "order_id", "changed_at", "status");
         for (final Change change : changes) {
             rows.row()
                     .putLong(change.accountId)

@@ -2,11 +2,9 @@ package io.unidatum.exchange.ledger;
 
 /** The tables that store orders. */
 enum StoredOrderTable {
-    /** All orders in the original layout. */
-    ORIGINAL("orders", "orders"),
-    /** The same table after the switch, when only its open orders still change. */
+    /** The orders that earlier releases wrote in the original layout. Only the open ones still change. */
     EARLY("early_orders", "orders"),
-    /** The orders that were first written after the switch. */
+    /** All other orders. */
     COMPACT("order_rows", "order_rows");
 
     final String sqlName;

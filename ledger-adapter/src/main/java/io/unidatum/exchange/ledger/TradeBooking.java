@@ -1,8 +1,8 @@
 package io.unidatum.exchange.ledger;
 
 /**
- * The rule by which a trade moves money. The SQL function {@code entries_of_trade} states it again for the compact
- * layout, and must number the movements in the same order. It does not allocate.
+ * The rule by which a trade moves money. The SQL function {@code entries_of_trade} states it again for the
+ * ledger's entries. It does not allocate.
  */
 final class TradeBooking {
     /** The role of an account in a movement. One account can have several roles in a trade. */

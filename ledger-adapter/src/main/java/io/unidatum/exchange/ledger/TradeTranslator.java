@@ -7,7 +7,7 @@ import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
-/** Translates trades into trade, order, balance, position, candle and ledger entry rows. Not thread safe. */
+/** Translates trades into trade, order, balance, position and candle rows. Not thread safe. */
 final class TradeTranslator {
     /** The first encoding version in which the state machine tracks positions. */
     private static final int POSITIONS_SINCE = 2;
@@ -88,15 +88,6 @@ final class TradeTranslator {
             batch.positions.fill(maker, event.instrumentId(), !takerBuys, quantity, notional, sequence);
             batch.positions.fill(taker, event.instrumentId(), takerBuys, quantity, notional, sequence);
         }
-        batch.ledger.trade(new DoubleEntryRows.Trade(
-                sequence,
-                time,
-                assets,
-                new DoubleEntryRows.Party(maker, makerFee),
-                new DoubleEntryRows.Party(taker, takerFee),
-                takerBuys,
-                quantity,
-                notional));
     }
 
     private static int statusOf(final long leaves) {

@@ -14,9 +14,8 @@ import javax.sql.DataSource;
  *
  * @param gateways the sessions of gateways. A gateway of any build probes PostgreSQL every second, so this includes
  *     those that no setting lists.
- * @param obstacles the operator's objects that would prevent the switch to the compact layout.
  */
-public record UpgradeReport(List<Gateway> gateways, List<String> obstacles) {
+public record UpgradeReport(List<Gateway> gateways) {
     /** The path on the adapter's status port. */
     public static final String PATH = "/internal/upgrade";
 
@@ -40,8 +39,7 @@ public record UpgradeReport(List<Gateway> gateways, List<String> obstacles) {
     private static UpgradeReport read(final DataSource database) throws SQLException {
         try (Connection connection = database.getConnection()) {
             return new UpgradeReport(
-                    Sql.list(connection, GATEWAYS, row -> new Gateway(row.getInt(1), row.getString(2), row.getInt(3))),
-                    LayoutChange.obstacles(connection));
+                    Sql.list(connection, GATEWAYS, row -> new Gateway(row.getInt(1), row.getString(2), row.getInt(3))));
         }
     }
 }

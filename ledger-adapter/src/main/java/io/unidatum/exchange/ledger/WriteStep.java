@@ -1,6 +1,6 @@
 package io.unidatum.exchange.ledger;
 
-/** The steps of writing a batch and of switching the layout, at which tests inject failures. */
+/** The steps of writing a batch, at which tests inject failures. */
 public enum WriteStep {
     /** Nothing has been sent, unless the batch's new orders and trades were copied ahead. */
     BEFORE_POSITION,
@@ -13,13 +13,7 @@ public enum WriteStep {
     /** All rows have been sent. */
     BEFORE_COMMIT,
     /** PostgreSQL has confirmed the commit, but the writer has not yet published it. */
-    AFTER_COMMIT,
-    /** The switch to the compact layout is due, and nothing has been sent. */
-    BEFORE_SWITCH,
-    /** The switch has been made in the open transaction. */
-    BEFORE_SWITCH_COMMIT,
-    /** PostgreSQL has confirmed the switch, but the writer has not yet noted it. */
-    AFTER_SWITCH;
+    AFTER_COMMIT;
 
     /** Notified at each step, before the writer continues. */
     @FunctionalInterface

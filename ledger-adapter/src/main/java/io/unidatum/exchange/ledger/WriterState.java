@@ -28,7 +28,7 @@ record WriterState(
 
     /** The adapter's role in writing the ledger. */
     enum Role {
-        /** This adapter is waiting for PostgreSQL. */
+        /** This adapter is waiting for PostgreSQL, or for the upgrade of the exchange. */
         WAITING,
         /** Another adapter is the writer. */
         STANDBY,
@@ -43,6 +43,15 @@ record WriterState(
     WriterState standby(final long nowMs) {
         return new WriterState(
                 Role.STANDBY, committed, committedTimeNs, "", 0, nowMs, rowsWritten, batchesWritten, reloads);
+    }
+
+    WriterState awaitingUpgrade(final long nowMs) {
+        return new WriterState(
+                Role.WAITING, committed, committedTimeNs, "", 0, nowMs, rowsWritten, batchesWritten, reloads);
+    }
+
+    boolean awaitsUpgrade() {
+        return role == Role.WAITING && problem.isEmpty() && busySinceMs == 0;
     }
 
     WriterState down(final String why) {

@@ -6,9 +6,6 @@
  * journal. While it is behind, two more threads copy rows ahead; see {@code BatchTransactions}.
  * Tables and units: {@code libraries/ledger-schema/schema.sql} and {@code docs/operators/database.md}.
  *
- * <p>A batch is independent of the {@link io.unidatum.exchange.ledger.LedgerLayout layout}, which the writer reads in
- * the batch's transaction.
- *
  * <p>The other packages of this process run as companions. Each may use only those before it: {@code ledger},
  * {@code custody}, {@code decoin}, {@code audit}.
  */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.runtime.JsonResponse;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
@@ -12,6 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** Checks that the switch carries over what an operator has built on the tables, or refuses and names it. */
 @Slow
@@ -35,12 +35,12 @@ class LayoutCarryOverTest {
 
     @BeforeEach
     void createLedger() throws SQLException {
-        database = postgres.createDatabase();
+        database = postgres.createEmptyDatabase();
+        postgres.migrate(database, "166");
         analyst = "analyst_of_" + database;
         owner = "owner_of_" + database;
-        execute("CREATE ROLE $analyst; CREATE ROLE $owner");
+        execute("CREATE ROLE $analyst; CREATE ROLE $owner; SELECT ensure_partitions(now())");
         market.open();
-        trade();
     }
 
     @Test
@@ -53,7 +53,6 @@ class LayoutCarryOverTest {
                 ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO $analyst""");
         final List<String> before = postgres.query(database, PRIVILEGES);
 
-        execute("SELECT switch_layout()");
         trade();
 
         assertThat(postgres.query(database, PRIVILEGES)).isEqualTo(before);
@@ -75,7 +74,6 @@ class LayoutCarryOverTest {
                 CREATE MATERIALIZED VIEW stored_counts AS TABLE counts;
                 GRANT SELECT ON counts TO $analyst""");
 
-        execute("SELECT switch_layout()");
         trade();
         execute("REFRESH MATERIALIZED VIEW stored_counts");
 
@@ -91,7 +89,7 @@ class LayoutCarryOverTest {
     @Test
     void shouldRefuseAndNameObjectsThatItCannotCarryOver() throws SQLException {
         assertThat(obstacles()).isEmpty();
-        final String leaf = postgres.query(database, "SELECT tableoid::regclass FROM orders LIMIT 1")
+        final String leaf = postgres.query(database, "SELECT name FROM partitions WHERE table_name = 'orders'")
                 .get(0);
         execute("""
                 CREATE MATERIALIZED VIEW report AS SELECT count(*) FROM ledger_entries;
@@ -126,6 +124,7 @@ class LayoutCarryOverTest {
                         "row-level security on table ledger_entries",
                         "publication warehouse",
                         "column remark of table orders");
+        assertThat(postgres.query(database, "SELECT layout_obstacles()")).isEqualTo(obstacles());
         assertThatThrownBy(() -> execute("SELECT switch_layout()")).hasMessageContaining("materialized view report");
     }
 
@@ -133,56 +132,31 @@ class LayoutCarryOverTest {
     void shouldNameAViewThatItsRoleMayNotChange() throws SQLException {
         execute("""
                 GRANT CREATE ON SCHEMA public TO $owner;
-                GRANT SELECT ON ledger_layout TO $owner;
                 CREATE VIEW mine AS SELECT order_id FROM orders;
                 CREATE VIEW theirs AS SELECT order_id FROM orders;
                 ALTER VIEW mine OWNER TO $owner;
                 ALTER VIEW theirs OWNER TO $analyst""");
 
-        assertThat(queryAs(owner, "SELECT layout_obstacles()"))
+        final PGSimpleDataSource asOwner = new PGSimpleDataSource();
+        asOwner.setUrl(postgres.url(database));
+        asOwner.setOptions("-c role=" + owner);
+
+        assertThat(LedgerMigration.obstacles(asOwner))
                 .anyMatch(obstacle -> obstacle.startsWith(
                         "view theirs cannot be changed by role " + owner + ", which must be a member of " + analyst))
                 .noneMatch(obstacle -> obstacle.startsWith("view mine"));
     }
 
     @Test
-    void shouldChangeNothingIfAViewCannotReadTheNewLayout() throws SQLException {
-        execute("CREATE VIEW sample AS SELECT order_id FROM orders TABLESAMPLE SYSTEM (1)");
+    void shouldNameAViewThatSamplesAReplacedTable() throws SQLException {
+        execute("""
+                CREATE VIEW sample AS SELECT order_id FROM orders o TABLESAMPLE SYSTEM (1);
+                CREATE VIEW harmless AS SELECT order_id FROM orders, accounts TABLESAMPLE SYSTEM (1)""");
 
-        assertThatThrownBy(() -> execute("SELECT switch_layout()"))
-                .hasMessageContaining("view sample cannot be carried over");
-
-        assertThat(postgres.query(database, "SELECT relkind FROM pg_class WHERE relname = 'orders'"))
-                .containsExactly("p");
+        assertThat(obstacles()).containsExactly("view sample depends on orders");
     }
 
-    @Test
-    void shouldReportObstaclesAndGatewaysBeforehand() throws Exception {
-        execute("CREATE MATERIALIZED VIEW report AS SELECT count(*) FROM orders");
-        try (Connection older = session("edge-gateway");
-                Connection newer = session("edge-gateway encoding 11");
-                Connection other = session("edge-gateway-fix")) {
-            final JsonResponse response =
-                    UpgradeReport.endpoint(postgres.connections(database)).respond(null);
-
-            final UpgradeReport report = (UpgradeReport) response.body();
-            assertThat(report.obstacles()).containsExactly("materialized view report depends on orders");
-            assertThat(report.gateways())
-                    .containsExactlyInAnyOrder(gateway(older, 0), gateway(newer, 11))
-                    .doesNotContain(gateway(other, 0));
-        }
-    }
-
-    private Connection session(final String name) throws SQLException {
-        final Connection connection = postgres.connect(database);
-        connection.setClientInfo("ApplicationName", name);
-        return connection;
-    }
-
-    private static UpgradeReport.Gateway gateway(final Connection session, final int version) throws SQLException {
-        return new UpgradeReport.Gateway((int) Sql.number(session, "SELECT pg_backend_pid()"), "127.0.0.1", version);
-    }
-
+    /** The adapter migrates the database before it writes. */
     private void trade() {
         market.trade(10);
         market.cancelAll();
@@ -193,7 +167,7 @@ class LayoutCarryOverTest {
     }
 
     private List<String> obstacles() throws SQLException {
-        return postgres.query(database, "SELECT layout_obstacles()");
+        return LedgerMigration.obstacles(postgres.connections(database));
     }
 
     private void execute(final String sql) throws SQLException {

@@ -4,28 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that every event is stored exactly once after a crash at any step of a batch or of the switch. */
+/** Checks that every event is stored exactly once after a crash at any step of a batch. */
 class LedgerCrashTest {
     private static final int OTHER_LOCK = 42;
     private static final long HELD_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
-    private static final EnumSet<WriteStep> SWITCH_STEPS =
-            EnumSet.range(WriteStep.BEFORE_SWITCH, WriteStep.AFTER_SWITCH);
-    private static final EnumSet<WriteStep> BATCH_STEPS = EnumSet.complementOf(SWITCH_STEPS);
 
     private final ScriptedMarket market = new ScriptedMarket();
     private final TestJournal journal = market.journal();
@@ -42,10 +36,7 @@ class LedgerCrashTest {
     @Test
     @Slow
     void shouldWriteEverythingOnceWhenTheAdapterDiesAtEachStep() throws SQLException {
-        dieAtEach(BATCH_STEPS);
-        enableCompactLayout();
-        dieAtEach(SWITCH_STEPS);
-        dieAtEach(BATCH_STEPS);
+        dieAtEachStep();
 
         catchUp();
 
@@ -62,9 +53,7 @@ class LedgerCrashTest {
             throw new SQLException("the connection broke");
         });
         try (StepwiseLedger ledger = new StepwiseLedger(LedgerContexts.of(postgres, database), journal, faults)) {
-            surviveEachBatchStep(ledger, faults);
-            surviveTheSwitch(ledger, faults);
-            surviveEachBatchStep(ledger, faults);
+            surviveEachStep(ledger, faults);
             assertThat(ledger.writer.state().reloads()).isZero();
         }
     }
@@ -79,8 +68,7 @@ class LedgerCrashTest {
             try (StepwiseLedger ledger = new StepwiseLedger(LedgerContexts.of(victim, database), journal, faults)) {
                 trade();
                 ledger.catchUp(journal);
-                surviveTheSwitch(ledger, faults);
-                surviveEachBatchStep(ledger, faults);
+                surviveEachStep(ledger, faults);
             }
             try (StepwiseLedger ledger = holdBatchBack()) {
                 crashPostgres();
@@ -98,7 +86,6 @@ class LedgerCrashTest {
 
     @Test
     void shouldWriteEverythingOnceWhenTheAdapterDiesWhileItHoldsABatchBack() throws SQLException {
-        enableCompactLayout();
         trade();
         catchUp();
         try (StepwiseLedger dying = holdBatchBack()) {
@@ -216,7 +203,7 @@ class LedgerCrashTest {
     void shouldStopWhenRowsHaveBeenDeleted() throws SQLException {
         market.trade(20);
         catchUp();
-        postgres.execute(database, "DELETE FROM orders");
+        postgres.execute(database, "DELETE FROM order_rows");
         market.cancelAll();
         try (StepwiseLedger ledger =
                 new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
@@ -230,15 +217,15 @@ class LedgerCrashTest {
     void shouldRefuseToChangeAppendOnlyTables() throws SQLException {
         market.trade(20);
         catchUp();
-        for (final String table : List.of("trades", "ledger_entries", "deposits", "admin_audit")) {
+        for (final String table : List.of("trades", "entry_rows", "deposits", "admin_audit")) {
             assertThatThrownBy(() -> postgres.execute(database, "DELETE FROM " + table))
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("append-only");
         }
     }
 
-    private void dieAtEach(final Set<WriteStep> steps) throws SQLException {
-        for (final WriteStep deadlyStep : steps) {
+    private void dieAtEachStep() throws SQLException {
+        for (final WriteStep deadlyStep : WriteStep.values()) {
             trade();
             final StepwiseLedger dying = new StepwiseLedger(LedgerContexts.of(postgres, database), journal, step -> {
                 if (step == deadlyStep) {
@@ -256,8 +243,8 @@ class LedgerCrashTest {
         }
     }
 
-    private void surviveEachBatchStep(final StepwiseLedger ledger, final FaultScript faults) throws SQLException {
-        for (final WriteStep step : BATCH_STEPS) {
+    private void surviveEachStep(final StepwiseLedger ledger, final FaultScript faults) throws SQLException {
+        for (final WriteStep step : WriteStep.values()) {
             trade();
             faults.steps.add(step);
 
@@ -266,20 +253,6 @@ class LedgerCrashTest {
             assertThat(faults.steps).isEmpty();
             assertThat(differences(journal.end().sequence())).as("%s", step).isEmpty();
         }
-    }
-
-    /** Each attempt gets one step further than the one before. */
-    private void surviveTheSwitch(final StepwiseLedger ledger, final FaultScript faults) throws SQLException {
-        enableCompactLayout();
-        trade();
-        faults.steps.addAll(SWITCH_STEPS);
-
-        ledger.stepUntil(faults.steps::isEmpty);
-        ledger.stepUntil(ledger::isSwitched);
-        trade();
-        ledger.catchUp(journal);
-
-        assertThat(differences(journal.end().sequence())).isEmpty();
     }
 
     /** Returns an active adapter that has read the whole journal, but holds its newest events back. */
@@ -303,10 +276,6 @@ class LedgerCrashTest {
         market.trade(15);
         market.cancelAll();
         market.trade(5);
-    }
-
-    private void enableCompactLayout() {
-        market.script().encodingVersion(EncodingVersions.GROUPS).end();
     }
 
     private void crashPostgres() {

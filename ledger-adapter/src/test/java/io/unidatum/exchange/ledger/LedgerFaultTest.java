@@ -50,7 +50,7 @@ class LedgerFaultTest {
             });
             assertThat(ExpectedTables.differences(journal, adapter.committedSequence(), postgres, database))
                     .isEmpty();
-            postgres.execute(database, "DROP TRIGGER obstacle ON ledger_entries");
+            postgres.execute(database, "DROP TRIGGER obstacle ON trades");
             awaitWritten(adapter);
             assertThat(adapter.health().toMap()).containsEntry("postgres", "UP").containsEntry("lag", 0L);
         }
@@ -71,7 +71,7 @@ class LedgerFaultTest {
                 market.trade(5);
                 awaitProblem(adapter, "not been answered");
             }
-            postgres.execute(database, "DROP TRIGGER obstacle ON ledger_entries");
+            postgres.execute(database, "DROP TRIGGER obstacle ON trades");
             market.trade(100);
             awaitWritten(adapter);
             assertThat(adapter.health().toMap()).containsEntry("postgres", "UP");
@@ -184,7 +184,7 @@ class LedgerFaultTest {
                 database,
                 "CREATE FUNCTION obstacle() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN " + what
                         + "; RETURN NULL; END $$;"
-                        + " CREATE TRIGGER obstacle BEFORE INSERT ON ledger_entries FOR EACH STATEMENT EXECUTE FUNCTION"
+                        + " CREATE TRIGGER obstacle BEFORE INSERT ON trades FOR EACH STATEMENT EXECUTE FUNCTION"
                         + " obstacle()");
     }
 

@@ -109,7 +109,7 @@ class LedgerFenceTest {
 
         try (LedgerStore broken = new LedgerStore(context, WriteStep.Listener.NONE, LedgerStore.LOCK_KEY);
                 StepwiseLedger ledger = new StepwiseLedger(context, journal, WriteStep.Listener.NONE)) {
-            broken.open(migration -> {}, problem -> {});
+            broken.open();
             assertThat(broken.tryLock()).isTrue();
             market.trade(20);
             ledger.catchUp(journal);

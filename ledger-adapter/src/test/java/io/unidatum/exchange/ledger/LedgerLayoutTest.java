@@ -12,22 +12,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the released names show the same rows in both layouts, wherever the switch falls. */
+/** Checks the rows of the views against the plain model, also in a ledger that began in the original layout. */
 @Slow
 class LedgerLayoutTest {
-    private static final List<String> RELEASED = List.of(
-            "orders",
-            "order_amendments",
-            "order_reductions",
-            "order_status_changes",
-            "trades",
-            "ledger_entries",
-            "balances",
-            "positions");
+    /** Stores all rows as an earlier release did. */
+    private static final String TO_ORIGINAL_LAYOUT = """
+            INSERT INTO status_rows
+            SELECT account_id, last_sequence, order_id, updated_at, status FROM order_rows WHERE status IN (4, 6);
+            INSERT INTO early_orders TABLE compact_orders;
+            DELETE FROM order_rows;
+            INSERT INTO entry_rows (sequence, account_id, amount, booked_at, asset_id, entry, kind)
+            SELECT sequence, account_id, amount, booked_at, asset_id, entry, kind FROM trade_entries;
+            UPDATE ledger_layout SET first_order_id = (SELECT max(order_id) + 1 FROM early_orders),
+              first_trade_id = (SELECT coalesce(max(trade_id), 0) + 1 FROM trades)""";
 
-    private static final String COLUMNS = """
-            SELECT attname, format_type(atttypid, atttypmod), attcollation, col_description(attrelid, attnum)
-            FROM pg_attribute WHERE attrelid = '%s'::regclass AND attnum > 0 ORDER BY attnum""";
+    private static final List<String> VIEWS = List.of("orders", "order_status_changes", "ledger_entries");
 
     private static final String ORDERS_OF_HEADS = """
             SELECT m.order_id, account_id, instrument_id, status, m.last_sequence
@@ -47,7 +46,6 @@ class LedgerLayoutTest {
     private static final String GROUPS =
             "SELECT order_id, coalesce(cardinality(member_ids), 0) FROM order_rows WHERE is_head ORDER BY 1";
 
-    private static final int NEVER = -1;
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final long MARKET = 10;
@@ -64,12 +62,12 @@ class LedgerLayoutTest {
         final TestJournal journal = exchange.journal();
         journal.framesPerPoll(100);
 
-        final String original = write(journal, NEVER);
-        final String compact = write(journal, 0);
-        final String switched = write(journal, journal.frames().size() / 2);
+        final String compact = write(journal);
+        final String switched = writeWithSwitch(journal, journal.frames().size() / 2);
 
-        assertSameRows(original, compact);
-        assertSameRows(original, switched);
+        assertExact(journal, compact);
+        assertExact(journal, switched);
+        assertSameRows(compact, switched);
         assertThat(postgres.query(compact, "SELECT 1 FROM entry_rows JOIN trades USING (sequence)"))
                 .isEmpty();
         assertThat(postgres.query(compact, "SELECT DISTINCT status FROM status_rows"))
@@ -92,7 +90,7 @@ class LedgerLayoutTest {
     }
 
     @Test
-    void shouldNumberEntriesAlikeForAnyZeroAmountsAndParties() throws SQLException {
+    void shouldNumberEntriesForAnyZeroAmountsAndParties() throws SQLException {
         openMarket();
         long tradeId = 0;
         for (final Side takerSide : List.of(Side.BUY, Side.SELL)) {
@@ -106,9 +104,12 @@ class LedgerLayoutTest {
             }
         }
 
-        final String compact = write(scripted, 0);
+        final String compact = write(scripted);
 
-        assertSameRows(write(scripted, NEVER), compact);
+        // These scripted trades do not carry consistent balances.
+        assertThat(ExpectedTables.differences(scripted, scripted.end().sequence(), postgres, compact))
+                .allMatch(difference -> difference.startsWith("balance_differences"));
+        assertConsistentViews(compact);
         assertThat(postgres.query(
                         compact,
                         "SELECT last_trade_until(sequence), last_trade_until(sequence - 1) + 1"
@@ -132,11 +133,11 @@ class LedgerLayoutTest {
         place(40_004, ALICE, Side.SELL);
         scripted.framesPerPoll(scripted.frames().size());
 
-        final String compact = write(scripted, 0);
+        final String compact = write(scripted);
 
         assertThat(postgres.query(compact, GROUPS))
                 .containsExactly("1|255", "257|1", "40000|1", "40001|0", "40003|0", "40004|0");
-        assertSameRows(write(scripted, NEVER), compact);
+        assertExact(scripted, compact);
     }
 
     @Test
@@ -154,52 +155,66 @@ class LedgerLayoutTest {
         }
         scripted.framesPerPoll(1);
 
-        final String switched = write(scripted, switchFrame);
+        final String switched = writeWithSwitch(scripted, switchFrame);
 
         assertThat(postgres.query(switched, GROUPS)).containsExactly("3|0", "4|0");
-        assertSameRows(write(scripted, NEVER), switched);
+        assertSameRows(write(scripted), switched);
     }
 
-    /** Writes a journal into a new database, and switches its layout at the first command that starts from a frame. */
-    private String write(final TestJournal journal, final int switchFrame) throws SQLException {
+    private String write(final TestJournal journal) {
         final String database = postgres.createDatabase();
-        try (StepwiseLedger ledger =
-                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
-            if (switchFrame != NEVER) {
-                final List<TestJournal.Frame> frames = journal.frames();
-                int written = switchFrame;
-                while (written > 0 && !frames.get(written - 1).lastOfCommand()) {
-                    written++;
-                }
-                final long sequence = frames.get(written).before().sequence();
-                journal.limit(written);
-                ledger.stepUntil(() -> ledger.terms.current().isPresent() && ledger.committed() == sequence);
-                postgres.execute(database, "SELECT use_compact_layout()");
-                journal.limit(Integer.MAX_VALUE);
-            }
-            ledger.catchUp(journal);
-        }
+        writeUntil(journal, database, journal.end().sequence());
         return database;
     }
 
-    private void assertSameRows(final String original, final String other) throws SQLException {
-        for (final String name : RELEASED) {
-            for (final String query :
-                    List.of(COLUMNS.formatted(name), "SELECT r::text FROM " + name + " r ORDER BY 1")) {
-                assertThat(postgres.query(other, query)).as(query).isEqualTo(postgres.query(original, query));
-            }
+    /** Writes a journal whose commands before a frame are stored in the original layout. */
+    private String writeWithSwitch(final TestJournal journal, final int switchFrame) throws SQLException {
+        final String database = postgres.createDatabase();
+        final List<TestJournal.Frame> frames = journal.frames();
+        int written = switchFrame;
+        while (!frames.get(written - 1).lastOfCommand()) {
+            written++;
         }
-        assertThat(postgres.query(other, ORDERS_OF_HEADS))
+        journal.limit(written);
+        writeUntil(journal, database, frames.get(written).before().sequence());
+        postgres.execute(database, TO_ORIGINAL_LAYOUT);
+        journal.limit(Integer.MAX_VALUE);
+        writeUntil(journal, database, journal.end().sequence());
+        return database;
+    }
+
+    private void writeUntil(final TestJournal journal, final String database, final long sequence) {
+        try (StepwiseLedger ledger =
+                new StepwiseLedger(LedgerContexts.of(postgres, database), journal, WriteStep.Listener.NONE)) {
+            ledger.stepUntil(() -> ledger.committed() == sequence);
+        }
+    }
+
+    private void assertSameRows(final String one, final String other) throws SQLException {
+        for (final String name : VIEWS) {
+            final String query = "SELECT r::text FROM " + name + " r ORDER BY 1";
+            assertThat(postgres.query(other, query)).as(query).isEqualTo(postgres.query(one, query));
+        }
+    }
+
+    private void assertExact(final TestJournal journal, final String database) throws SQLException {
+        assertThat(ExpectedTables.differences(journal, journal.end().sequence(), postgres, database))
+                .isEmpty();
+        assertConsistentViews(database);
+    }
+
+    private void assertConsistentViews(final String database) throws SQLException {
+        assertThat(postgres.query(database, ORDERS_OF_HEADS))
                 .isEqualTo(postgres.query(
-                        original,
+                        database,
                         "SELECT order_id, account_id, instrument_id, status, last_sequence FROM orders ORDER BY 1"));
-        assertThat(postgres.query(other, CHANGES_OF_HEADS))
+        assertThat(postgres.query(database, CHANGES_OF_HEADS))
                 .isEqualTo(postgres.query(
-                        original,
+                        database,
                         "SELECT sequence, account_id, order_id, status FROM order_status_changes ORDER BY 1"));
-        assertThat(postgres.query(other, ENTRIES_OF_TRADES))
+        assertThat(postgres.query(database, ENTRIES_OF_TRADES))
                 .isEqualTo(postgres.query(
-                        original,
+                        database,
                         "SELECT sequence, entry, account_id, asset_id, amount, kind FROM ledger_entries"
                                 + " WHERE sequence IN (SELECT sequence FROM trades) ORDER BY 1, 2"));
     }

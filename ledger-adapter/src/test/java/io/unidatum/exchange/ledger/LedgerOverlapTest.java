@@ -91,7 +91,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldWriteEverythingOnceWhenOnlyOneOfThreeConnectionsBreaks() throws SQLException {
-        enableCompactLayout();
         try (StepwiseLedger ledger = ledger(overlaps)) {
             for (final String age : List.of("ASC", "DESC")) {
                 for (final int overlapsBefore :
@@ -112,7 +111,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldKeepThreeBatchesInFlightWhileItIsBehind() throws SQLException {
-        enableCompactLayout();
         try (StepwiseLedger ledger = ledger(overlaps)) {
             start(ledger);
             stayBehindUntil(ledger, () -> overlaps.mostInFlight >= 3 && overlaps.total > 10);
@@ -124,7 +122,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldWriteEverythingOnceWhenTheAdapterDiesAtEachStep() throws SQLException {
-        enableCompactLayout();
         for (final WriteStep step : STEPS) {
             final StepwiseLedger dying = ledger(overlaps);
             overlaps.arm(step, ON_FIRST_CONNECTION, () -> {
@@ -149,7 +146,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldWriteEverythingOnceWhenTheConnectionsBreakAtEachStep() throws SQLException {
-        enableCompactLayout();
         try (StepwiseLedger ledger = ledger(overlaps)) {
             for (final int key : List.of(LedgerStore.LOCK_KEY, ExtraConnection.MARK_KEY)) {
                 surviveAtEachStep(
@@ -164,7 +160,6 @@ class LedgerOverlapTest {
         try (TestPostgres victim = TestPostgres.own()) {
             postgres = victim;
             database = victim.createDatabase();
-            enableCompactLayout();
             try (StepwiseLedger ledger = ledger(overlaps)) {
                 surviveAtEachStep(ledger, this::crashPostgres);
             }
@@ -173,7 +168,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldGoOnThoughEveryCopyOnTheSecondConnectionFailsMidway() throws SQLException {
-        enableCompactLayout();
         postgres.execute(database, "CREATE SEQUENCE failures");
         try (StepwiseLedger ledger = ledger(WriteStep.Listener.NONE)) {
             final Term term = start(ledger);
@@ -189,7 +183,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldWriteOneBatchAtATimeIfPostgresRefusesASecondConnection() throws SQLException {
-        enableCompactLayout();
         try (StepwiseLedger ledger = ledger(WriteStep.Listener.NONE)) {
             final Term term = start(ledger);
             postgres.execute("postgres", "ALTER DATABASE " + database + " ALLOW_CONNECTIONS false");
@@ -205,7 +198,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldShowAnOperatorsTriggerAllEarlierRows() throws SQLException {
-        enableCompactLayout();
         try (StepwiseLedger ledger = ledger(overlaps)) {
             start(ledger);
             postgres.execute(database, NOTE_FUNCTION + "; " + NOTE_TRIGGER);
@@ -218,7 +210,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldNoticeATriggerThatIsCreatedDuringABacklog() throws SQLException {
-        enableCompactLayout();
         try (StepwiseLedger ledger = ledger(overlaps)) {
             start(ledger);
             postgres.execute(database, NOTE_FUNCTION);
@@ -243,7 +234,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldReplaceAPausedAdapterAndLetItCommitNoBatch() throws SQLException {
-        enableCompactLayout();
         for (final WriteStep step :
                 List.of(WriteStep.BEFORE_POSITION, WriteStep.AFTER_ORDERS, WriteStep.BEFORE_COMMIT)) {
             try (StepwiseLedger successor = ledger(WriteStep.Listener.NONE);
@@ -283,7 +273,6 @@ class LedgerOverlapTest {
     void shouldGiveWayToASessionThatWaitsForOneBatchAndBlocksTheOther() throws Exception {
         // PostgreSQL cannot see all of these cycles, so the ledger must not depend on it for any.
         configure("deadlock_timeout = '1h'");
-        enableCompactLayout();
         final Map<WriteStep, String> firstLocks = Map.of(
                 WriteStep.BEFORE_POSITION, "SELECT FROM journal_position FOR UPDATE",
                 WriteStep.BEFORE_ROWS, "SELECT",
@@ -314,13 +303,10 @@ class LedgerOverlapTest {
     }
 
     @Test
-    void shouldSwitchTheLayoutAndCreatePartitionsBetweenOverlaps() throws SQLException {
+    void shouldCreatePartitionsBetweenOverlaps() throws SQLException {
         try (StepwiseLedger ledger = ledger(overlaps)) {
             final Term term = start(ledger);
-            market.trade(20);
-            enableCompactLayout();
-            market.trade(20);
-            stayBehindUntil(ledger, ledger::isSwitched);
+            market.trade(40);
             for (int jump = 0; jump < 2; jump++) {
                 // The writer creates partitions only two months ahead.
                 market.script().later(TimeUnit.DAYS.toNanos(100));
@@ -338,7 +324,6 @@ class LedgerOverlapTest {
 
     @Test
     void shouldLetHistoryBeArchivedWhileItIsBehind(@TempDir final Path folder) throws Exception {
-        enableCompactLayout();
         market.trade(10);
         market.script().later(TimeUnit.DAYS.toNanos(40));
         market.trade(1);
@@ -430,10 +415,6 @@ class LedgerOverlapTest {
             ledger.readAhead();
             return ledger.committed() == journal.end().sequence();
         });
-    }
-
-    private void enableCompactLayout() {
-        market.script().encodingVersion(EncodingVersions.GROUPS).end();
     }
 
     private void configure(final String setting) throws SQLException {

@@ -11,8 +11,6 @@ import io.unidatum.exchange.testing.property.Property;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the tables with the state machine's final state, for random commands and batch sizes. */
 @Slow
@@ -107,18 +105,12 @@ class LedgerPropertyTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldFollowListingsAndTermsInEitherLayout(final boolean isCompact) throws SQLException {
+    @Test
+    void shouldFollowListingsAndTerms() throws SQLException {
         final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LIFECYCLES);
         exchange.run(2 * COMMANDS);
-        final String database = postgres.createDatabase();
-        if (!isCompact) {
-            postgres.execute(database, "CREATE MATERIALIZED VIEW obstacle AS SELECT order_id FROM orders");
-        }
-        write(exchange, database, 300, 20);
+        final String database = write(exchange, 300, 20);
 
-        assertRows(database, "SELECT switched_at IS NOT NULL FROM ledger_layout", List.of(isCompact ? "t" : "f"));
         assertSameState(exchange, database);
         assertSameTerms(exchange, database);
         assertRows(
@@ -171,12 +163,7 @@ class LedgerPropertyTest {
 
     private String write(final RandomExchange exchange, final int maxBatchRows, final int framesPerPoll)
             throws SQLException {
-        return write(exchange, postgres.createDatabase(), maxBatchRows, framesPerPoll);
-    }
-
-    private String write(
-            final RandomExchange exchange, final String database, final int maxBatchRows, final int framesPerPoll)
-            throws SQLException {
+        final String database = postgres.createDatabase();
         final TestJournal journal = exchange.journal();
         journal.framesPerPoll(framesPerPoll);
         final LedgerContext ctx = LedgerContexts.of(postgres, database);

@@ -126,6 +126,7 @@ class MigrationTest {
         final String old = postgres.createEmptyDatabase();
         postgres.migrate(old, "3");
         copyAll(upToDate, old);
+        LedgerMigration.run(postgres.connections(old), step -> {});
         market.script().later(TimeUnit.DAYS.toNanos(100));
         market.trade(5);
 

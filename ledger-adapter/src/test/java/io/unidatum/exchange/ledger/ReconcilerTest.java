@@ -143,7 +143,7 @@ class ReconcilerTest {
 
     @Test
     void shouldFindALostEntry() throws SQLException {
-        tamper("DELETE FROM ledger_entries WHERE sequence = 5 AND entry = 1");
+        tamper("DELETE FROM entry_rows WHERE sequence = 5 AND entry = 1");
 
         final Report report = complete();
 
@@ -154,7 +154,7 @@ class ReconcilerTest {
     @Test
     @Slow
     void shouldFindADuplicatedEntry() throws SQLException {
-        tamper("INSERT INTO ledger_entries SELECT sequence, account_id, amount, booked_at, asset_id, 9, kind"
+        tamper("INSERT INTO entry_rows SELECT sequence, account_id, amount, booked_at, asset_id, 9, kind"
                 + " FROM ledger_entries WHERE sequence = 2 AND entry = 1");
 
         final Report report = complete();
@@ -166,7 +166,7 @@ class ReconcilerTest {
     @Test
     @Slow
     void shouldFindALostEventAlthoughTheRestSumsToZero() throws SQLException {
-        tamper("DELETE FROM ledger_entries WHERE sequence = 5");
+        tamper("DELETE FROM entry_rows WHERE sequence = 5");
 
         final Report report = complete();
 
@@ -259,18 +259,18 @@ class ReconcilerTest {
                         "1002|1|5|390",
                         "1002|2|5|6000");
         // Add a trade after the checkpoints, and corrupt data before them.
-        tamper("INSERT INTO ledger_entries VALUES (7, 1001, -5, '2026-11-22 12:01:00Z', 1, 0, 1),"
+        tamper("INSERT INTO entry_rows VALUES (7, 1001, -5, '2026-11-22 12:01:00Z', 1, 0, 1),"
                 + " (7, 1002, 5, '2026-11-22 12:01:00Z', 1, 1, 1);"
                 + " UPDATE balances SET held = 5, sequence = 7 WHERE account_id = 1001 AND asset_id = 1;"
                 + " UPDATE balances SET available = 395, sequence = 7 WHERE account_id = 1002 AND asset_id = 1;"
                 + " UPDATE journal_position SET sequence = 7;"
-                + " UPDATE ledger_entries SET amount = 601 WHERE sequence = 1 AND entry = 1");
+                + " UPDATE entry_rows SET amount = 601 WHERE sequence = 1 AND entry = 1");
 
         final Report quick = new Reconciler(this::page, pool, client, List.of()).run(false, false);
         assertThat(quick.text()).as("the state machine's page is of event 5").contains("CLEAN");
 
         assertFound(complete(), "event 1 DEC", 0, 1);
-        tamper("UPDATE ledger_entries SET amount = 6 WHERE sequence = 7 AND entry = 1");
+        tamper("UPDATE entry_rows SET amount = 6 WHERE sequence = 7 AND entry = 1");
         assertFound(
                 new Reconciler(this::page, pool, client, List.of()).run(false, false), "account 1002 DEC", 396, 395);
     }
@@ -293,7 +293,7 @@ class ReconcilerTest {
                 INSERT INTO assets VALUES (1, 'DEC', 1, now()), (2, 'USD', 1, now());
                 INSERT INTO journal_position (consumer, sequence, position, chain_hash, frame_sequence, frame_position,
                   frame_chain_hash) VALUES ('ledger', 5, 0, 0, 0, 0, 0);
-                INSERT INTO ledger_entries (sequence, entry, account_id, asset_id, amount, kind, booked_at)
+                INSERT INTO entry_rows (sequence, entry, account_id, asset_id, amount, kind, booked_at)
                 SELECT s, e, account, asset, amount, kind, timestamptz '2026-11-22 12:00:00Z' FROM (VALUES
                   (1, 0, -1, 1, -600, 3), (1, 1, 1001, 1, 600, 3),
                   (2, 0, -1, 1, -400, 3), (2, 1, 1002, 1, 400, 3),
@@ -305,7 +305,7 @@ class ReconcilerTest {
                 INSERT INTO instruments (instrument_id, symbol, base_asset, quote_asset, tick_size, lot_size,
                   max_order_quantity, protection_band, status, sequence, created_at, updated_at)
                 VALUES (1, 'DEC/USD', 1, 2, 1, 1, 99, 1, 1, 1, now(), now());
-                INSERT INTO orders (order_id, account_id, instrument_id, price, quantity, filled_quantity,
+                INSERT INTO early_orders (order_id, account_id, instrument_id, price, quantity, filled_quantity,
                   filled_notional, fee, accepted_sequence, last_sequence, created_at, updated_at, actor, maker_rate,
                   taker_rate, flags, side, order_type, time_in_force, self_trade_prevention, status, request_id)
                 SELECT n, 1000 + n, 1, 1, 10, 0, 0, 0, 4, 4, now(), now(), 0, 0, 0, 0, 3 - n, 1, 1, 1, 1,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
-import io.unidatum.exchange.runtime.postgres.Migrations;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.Connection;
@@ -13,8 +12,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every object of every schema must work with restores, materialized views and publications. */
 @Slow
@@ -43,10 +40,9 @@ class SchemaUsersTest {
 
     private final TestPostgres postgres = TestPostgres.shared();
 
-    @ParameterizedTest(name = "compact: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldNotDependOnTheSearchPath(final boolean isCompact) throws SQLException {
-        try (Connection connection = connect(isCompact)) {
+    @Test
+    void shouldNotDependOnTheSearchPath() throws SQLException {
+        try (Connection connection = connect()) {
             assertThat(failures(connection, VIEWS)).isEmpty();
 
             // PostgreSQL resolves every name in an SQL function when it is defined.
@@ -60,10 +56,9 @@ class SchemaUsersTest {
         }
     }
 
-    @ParameterizedTest(name = "compact: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldAllowChangesUnderAPublicationOfAllTables(final boolean isCompact) throws SQLException {
-        try (Connection connection = connect(isCompact)) {
+    @Test
+    void shouldAllowChangesUnderAPublicationOfAllTables() throws SQLException {
+        try (Connection connection = connect()) {
             Sql.execute(connection, "CREATE PUBLICATION everything FOR ALL TABLES");
             // This disables the triggers of the append-only tables, so that those are checked too.
             Sql.execute(connection, "SET session_replication_role = replica");
@@ -77,19 +72,16 @@ class SchemaUsersTest {
         final String database = postgres.createEmptyDatabase();
         postgres.execute(database, "CREATE SCHEMA AUTHORIZATION CURRENT_USER");
 
-        Migrations.applyToLedger(postgres.connections(database), problem -> {});
+        LedgerMigration.run(postgres.connections(database), problem -> {});
 
         assertThat(postgres.query(database, "SELECT (to_regclass('public.trades') IS NULL)::text"))
                 .containsExactly("true");
         assertThat(postgres.query(database, "SELECT count(*) FROM candles_1d")).containsExactly("0");
     }
 
-    private Connection connect(final boolean isCompact) throws SQLException {
+    private Connection connect() throws SQLException {
         final Connection connection = postgres.connect(postgres.createDatabase(FILLED));
         Sql.execute(connection, "SET search_path = ''");
-        if (isCompact) {
-            Sql.execute(connection, "SELECT public.switch_layout()");
-        }
         Sql.execute(connection, "SELECT public.ensure_partitions(now())");
         return connection;
     }

@@ -2,8 +2,6 @@ package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.testing.Deadline;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -18,7 +16,6 @@ final class StepwiseLedger implements AutoCloseable {
     final JournalFollower follower;
     final LedgerWriter writer;
     final Terms terms = new Terms();
-    private final LedgerContext context;
     private final BatchExchange exchange = new BatchExchange();
     private final FaultListener faults = new FaultListener(fault -> {});
 
@@ -42,12 +39,12 @@ final class StepwiseLedger implements AutoCloseable {
             final BatchPace pace,
             final NanoClock clock) {
         context.conclude();
-        this.context = context;
         final ReadPace readPace = new ReadPace(restNs -> {}, clock.nanoTime());
         follower = new JournalFollower(
                 journal, exchange, context.maxBatchRows, pace, readPace, faults, clock, DecListener.NONE);
         writer = new LedgerWriter(
                 new LedgerStore(context, steps, lockKey),
+                new UpgradeGate(context, journal),
                 exchange,
                 faults,
                 terms,
@@ -69,15 +66,6 @@ final class StepwiseLedger implements AutoCloseable {
 
     long received() {
         return follower.received().sequence();
-    }
-
-    /** Whether the database has the compact layout. */
-    boolean isSwitched() {
-        try (Connection connection = PostgresAccess.direct(context).getConnection()) {
-            return LedgerLayout.read(connection).isCompact();
-        } catch (final SQLException ex) {
-            throw new IllegalStateException(ex);
-        }
     }
 
     /** Steps until the condition holds. */

@@ -5,6 +5,7 @@ import io.unidatum.exchange.client.journal.JournalFault;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.JournalLayout;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ final class TestJournal implements JournalSource {
     private volatile JournalPoint end = JournalPoint.START;
     private volatile int limit = Integer.MAX_VALUE;
     private volatile int framesPerPoll = 4;
+    private volatile int encodingVersion = EncodingVersions.LAST;
 
     /** Appends a frame as the state machine made it. */
     void append(final DirectBuffer buffer, final int offset, final int length) {
@@ -52,6 +54,16 @@ final class TestJournal implements JournalSource {
     /** Sets the number of frames that a feed delivers per poll. */
     void framesPerPoll(final int newFramesPerPoll) {
         framesPerPoll = newFramesPerPoll;
+    }
+
+    /** Sets the version that the nodes report. */
+    void encodingVersion(final int version) {
+        encodingVersion = version;
+    }
+
+    @Override
+    public int encodingVersion() {
+        return encodingVersion;
     }
 
     @Override

@@ -20,9 +20,6 @@ record RunScope(boolean isFull, Database reading, Database writing, SliceSize si
     private static final String PLANNER =
             "SET LOCAL enable_bitmapscan = off; SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";
 
-    /** PostgreSQL refuses the sums of builds that are older than the ledger's layout. */
-    private static final String KNOWS_LAYOUT = "SET LOCAL exchange.ledger_layout = 'compact'";
-
     boolean isReadOnly() {
         return writing == null;
     }
@@ -38,10 +35,7 @@ record RunScope(boolean isFull, Database reading, Database writing, SliceSize si
     /** Stores checkpoints or progress, unless the run is read-only. */
     void write(final Database.Change change) throws SQLException {
         if (writing != null) {
-            writing.change(connection -> {
-                Sql.execute(connection, KNOWS_LAYOUT);
-                change.run(connection);
-            });
+            writing.change(change);
         }
     }
 }

@@ -16,8 +16,7 @@ import java.util.TreeSet;
 record TradeScan(RunScope scope) implements Scan {
     private static final String CHECK = EventScan.CHECK;
     private static final int MAX_DIFFERENCES = 100;
-    private static final String LAST_TRADE =
-            "SELECT (SELECT max(trade_id) FROM trades) FROM ledger_layout WHERE first_trade_id IS NOT NULL";
+    private static final String LAST_TRADE = "SELECT max(trade_id) FROM trades";
     private static final String FIRST_TRADE = "SELECT first_trade_id FROM ledger_layout";
     private static final String SLICE_END =
             "SELECT trade_id FROM trades WHERE trade_id > ? ORDER BY trade_id OFFSET ? LIMIT 1";

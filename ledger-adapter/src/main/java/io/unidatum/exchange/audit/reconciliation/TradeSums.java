@@ -118,9 +118,6 @@ final class TradeSums {
      * @return whether the incomplete sums now include all trades.
      */
     boolean advance(final List<PartialSum> sums, final int maxRows) throws SQLException {
-        if (firstTrade == 0) {
-            return true;
-        }
         skipOtherMarkets(sums);
         Set<Range> open =
                 sums.stream().filter(sum -> !sum.isComplete()).map(this::unread).collect(Collectors.toSet());

@@ -5,7 +5,6 @@ import io.unidatum.exchange.decoin.funds.SearchRecords.Address;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.FloatStep;
 import io.unidatum.exchange.decoin.node.NodeTransaction;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -49,9 +48,6 @@ final class DepositSearch {
     private int failures;
     private boolean mayBeDue = true;
     private boolean isIncomplete;
-
-    /** Whether a surplus could not be held yet, so that the search must be repeated once it can. */
-    private boolean awaitsUpgrade;
 
     /** The unserved block for which the search runs; null between searches. */
     private Long height;
@@ -106,16 +102,11 @@ final class DepositSearch {
         if (!suspects.isEmpty()) {
             return requestHistory();
         }
-        if (height == null && awaitsUpgrade) {
-            nextMs = nowMs + context.retryMs;
-            mayBeDue |= mayHold();
-        }
         if (height == null && mayBeDue) {
             mayBeDue = false;
             height = transfers.database().byIndex(records::unserved);
             nextAccount = 0;
             isIncomplete = false;
-            awaitsUpgrade = false;
         }
         return height == null ? 0 : requestBalances();
     }
@@ -127,7 +118,7 @@ final class DepositSearch {
         if (balances.isEmpty()) {
             if (isIncomplete) {
                 mayBeDue = true;
-            } else if (!awaitsUpgrade) {
+            } else {
                 transfers.database().change(connection -> records.markSearched(connection, height));
             }
             height = null;
@@ -201,27 +192,9 @@ final class DepositSearch {
         final long balance = done.balance().join();
         final long surplus = balance - FloatStep.of(balance) - address.balance();
         if (surplus >= context.sweepMinimum) {
-            hold(address, surplus, tip);
+            transfers.database().change(connection -> unlisted.hold(connection, address, surplus, tip));
         }
         return true;
-    }
-
-    private void hold(final Address address, final long surplus, final long tip) throws SQLException {
-        if (mayHold()) {
-            transfers.database().change(connection -> unlisted.hold(connection, address, surplus, tip));
-        } else {
-            awaitsUpgrade = true;
-            LOGGER.warn(
-                    "account={} address={} surplus={} is not held until encoding version {} is enabled",
-                    address.account(),
-                    address.address(),
-                    surplus,
-                    EncodingVersions.GROUPS);
-        }
-    }
-
-    private boolean mayHold() throws SQLException {
-        return transfers.database().unfenced().byIndex(UnlistedDeposits::mayBeHeld);
     }
 
     /** Records all deposits that the scan has passed. Those that it has recorded itself are not changed by this. */

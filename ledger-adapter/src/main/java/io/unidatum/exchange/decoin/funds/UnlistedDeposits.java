@@ -2,7 +2,6 @@ package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItems;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,17 +29,6 @@ public record UnlistedDeposits(int chain) {
             FROM deposits JOIN deposit_addresses USING (account_id)
             WHERE deposit_id BETWEEN decode(rpad(?, 64, '0'), 'hex') AND decode(rpad(?, 64, 'f'), 'hex')
             ON CONFLICT DO NOTHING""";
-    private static final String HAS_ENCODING_VERSION = """
-            SELECT EXISTS (SELECT FROM admin_audit
-              WHERE event = 'EncodingVersionChanged' AND (details ->> 'encodingVersion')::int >= ?)""";
-
-    /**
-     * Whether no older adapter can take over any more. It would retry the hold like any other, find that the balance
-     * covers the deposit, and credit it without a decision.
-     */
-    static boolean mayBeHeld(final Connection connection) throws SQLException {
-        return Sql.is(connection, HAS_ENCODING_VERSION, EncodingVersions.GROUPS);
-    }
 
     /** Takes those that were credited from the ledger. A restored database may lack them, and no scan finds them. */
     public void restore(final Connection connection, final long height) throws SQLException {

@@ -109,7 +109,7 @@ public final class HistoryMaintenance implements LedgerCompanion {
         }
     }
 
-    /** This does without the maintenance lock, which would hold up an operator's archiving and the layout's switch. */
+    /** This does without the maintenance lock, which would hold up an operator's archiving. */
     private void sumUpRevenue() throws SQLException {
         try (Connection connection = source.get().getConnection()) {
             RevenueSums.catchUp(connection, REVENUE_TIME_PER_TICK);
@@ -130,7 +130,7 @@ public final class HistoryMaintenance implements LedgerCompanion {
                 new HistoryArchive(session, context.folder, this::onProgress)
                         .archiveOnSchedule(now.minusDays(context.afterDays).toInstant());
             } else {
-                // An operator may have archived periods before encoding version 13, or interrupted the command.
+                // An earlier release may have archived periods without merging them, or a command was interrupted.
                 new MergedPartitions(session, this::onProgress).merge();
             }
         }

@@ -35,8 +35,6 @@ record MaintenanceSession(Connection connection) implements AutoCloseable {
         boolean isLocked = false;
         try {
             Sql.execute(connection, "SET timezone = 'UTC'; SET jit = off; SET work_mem = '64MB'");
-            // PostgreSQL refuses the sums of builds that are older than the ledger's layout.
-            Sql.execute(connection, "SET exchange.ledger_layout = 'compact'");
             isLocked = Sql.is(connection, "SELECT pg_try_advisory_lock(?)", LOCK);
             return isLocked ? new MaintenanceSession(connection) : null;
         } finally {

@@ -1,8 +1,6 @@
 package io.unidatum.exchange.ledger.archive;
 
-import io.unidatum.exchange.ledger.StoredEncoding;
 import io.unidatum.exchange.ledger.archive.Repartitioning.Plan;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -50,7 +48,7 @@ record MergedPartitions(MaintenanceSession session, Consumer<String> progress, l
         this(session, progress, MAX_BYTES);
     }
 
-    /** Merges all neighbouring archived partitions, unless a build that cannot restore them may still be in use. */
+    /** Merges all neighbouring archived partitions. */
     void merge() throws SQLException, IOException {
         final List<String> obstacles = mergeWhatIsPossible();
         if (!obstacles.isEmpty()) {
@@ -62,9 +60,6 @@ record MergedPartitions(MaintenanceSession session, Consumer<String> progress, l
     /** Works like {@link #merge()}, but returns the operator's objects that prevent a merge. */
     List<String> mergeWhatIsPossible() throws SQLException, IOException {
         final List<String> obstacles = new ArrayList<>();
-        if (StoredEncoding.version(session.connection()) < EncodingVersions.CUTOFFS) {
-            return obstacles;
-        }
         for (final Plan plan : Plan.all(session.connection())) {
             try {
                 for (List<PartitionBounds> run = nextRun(plan); run.size() > 1; run = nextRun(plan)) {

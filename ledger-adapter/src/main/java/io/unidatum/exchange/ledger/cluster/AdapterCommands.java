@@ -33,8 +33,7 @@ public final class AdapterCommands {
     }
 
     /**
-     * Credits an account with an amount that may have been converted from coins. Clusters before encoding version 12
-     * have no scales, and ignore the last two arguments.
+     * Credits an account with an amount that may have been converted from coins.
      *
      * @param scale the one that was used. The cluster refuses another than its own, which the ledger may not have yet.
      * @param reference for people to read; may be empty.
@@ -64,7 +63,7 @@ public final class AdapterCommands {
         return end(account, withdrawalId, networkFee, WithdrawalState.COMPLETED, transactionId, "");
     }
 
-    /** Ends a withdrawal that was paid, with a reference for people to read, which needs encoding version 12. */
+    /** Ends a withdrawal that was paid, with a reference for people to read. */
     public static AdapterCommand completeWithdrawal(
             final long account, final long withdrawalId, final byte[] transactionId, final String reference) {
         if (reference.isEmpty()) {

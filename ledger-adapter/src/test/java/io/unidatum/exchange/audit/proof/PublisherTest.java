@@ -93,7 +93,7 @@ class PublisherTest {
         assertThatThrownBy(builder::build).isInstanceOf(SQLException.class);
         execute("""
                 ALTER TABLE unavailable RENAME TO balances;
-                INSERT INTO ledger_entries VALUES (6, 1001, -9, now(), 5, 1, 1), (6, 1002, -1, now(), 5, 2, 1),
+                INSERT INTO entry_rows VALUES (6, 1001, -9, now(), 5, 1, 1), (6, 1002, -1, now(), 5, 2, 1),
                   (6, 1004, 10, now(), 5, 3, 1);
                 UPDATE balances SET available = available - 9, sequence = 6 WHERE account_id = 1001;
                 UPDATE balances SET available = 0, sequence = 6 WHERE account_id = 1002;

@@ -42,7 +42,7 @@ final class AgreeingLedger implements BalanceSource, AutoCloseable {
                 INSERT INTO assets VALUES (1, 'BTC', 1, now()), (2, 'ETH', 1, now()), (3, 'USD', 1, now());
                 INSERT INTO balances SELECT %1$d + n / 3, 1 + mod(n, 3), %2$d, 0, n + 1
                 FROM generate_series(0, %3$d - 1) n;
-                INSERT INTO ledger_entries SELECT sequence, e.account, e.amount, now(), asset_id, e.entry, 3
+                INSERT INTO entry_rows SELECT sequence, e.account, e.amount, now(), asset_id, e.entry, 3
                 FROM balances, LATERAL (VALUES (account_id, available, 1), (-1, -available, 2))
                   e (account, amount, entry);
                 DELETE FROM journal_position;
@@ -53,7 +53,7 @@ final class AgreeingLedger implements BalanceSource, AutoCloseable {
     /** Moves one unit of BTC in each of {@code count} events. */
     void transfer(final long from, final long to, final int count) throws SQLException {
         execute("""
-                INSERT INTO ledger_entries SELECT %4$d + n, account, amount, now(), 1, entry, 1
+                INSERT INTO entry_rows SELECT %4$d + n, account, amount, now(), 1, entry, 1
                 FROM generate_series(1, %3$d) n, (VALUES (%1$d, -1, 1), (%2$d, 1, 2)) e (account, amount, entry);
                 UPDATE balances SET available = available + CASE account_id WHEN %1$d THEN -%3$d ELSE %3$d END,
                   sequence = %4$d + %3$d WHERE account_id IN (%1$d, %2$d) AND asset_id = 1;
@@ -73,7 +73,7 @@ final class AgreeingLedger implements BalanceSource, AutoCloseable {
                 INSERT INTO opening_balances (account_id, asset_id, amount)
                 SELECT account_id, asset_id, sum(amount) FROM ledger_entries GROUP BY 1, 2;
                 UPDATE opening_position SET sequence = (SELECT sequence FROM journal_position);
-                DELETE FROM ledger_entries""");
+                DELETE FROM entry_rows""");
     }
 
     /** Executes statements without the triggers that keep history append-only. */

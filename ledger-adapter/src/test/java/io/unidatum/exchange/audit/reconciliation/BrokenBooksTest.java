@@ -17,7 +17,7 @@ class BrokenBooksTest {
               max_order_quantity, protection_band, status, sequence, created_at, updated_at)
             VALUES (1, 'BTC/USD', 1, 3, 1, 1, 9, 1, 1, 1, now(), now()),
               (2, 'ETH/USD', 2, 3, 1, 1, 9, 1, 1, 1, now(), now());
-            INSERT INTO orders (order_id, account_id, instrument_id, price, quantity, filled_quantity, filled_notional,
+            INSERT INTO early_orders (order_id, account_id, instrument_id, price, quantity, filled_quantity, filled_notional,
               fee, accepted_sequence, last_sequence, created_at, updated_at, actor, maker_rate, taker_rate, flags, side,
               order_type, time_in_force, self_trade_prevention, status, request_id)
             SELECT n, %d, CASE n WHEN 1 THEN 1 ELSE 2 END, 1, 1, 0, 0, 0, 1, 1, now(), now(), 0, 0, 0, 0, 2, 1, 1, 1,
@@ -74,7 +74,7 @@ class BrokenBooksTest {
                 .as("Ben's only open order in BTC is his oldest")
                 .isEmpty();
 
-        ledger.execute("UPDATE orders SET status = 4 WHERE order_id = 1; UPDATE withdrawals SET amount = 2");
+        ledger.execute("UPDATE early_orders SET status = 4 WHERE order_id = 1; UPDATE withdrawals SET amount = 2");
 
         assertThat(unexplainedHolds()).containsExactlyInAnyOrder("account 1000 BTC 2", "account 1001 BTC 5");
         assertThat(new Reconciler(ledger, ledger.dataSource, null, List.of())

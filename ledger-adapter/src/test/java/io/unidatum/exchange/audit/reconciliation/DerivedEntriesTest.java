@@ -1,7 +1,6 @@
 package io.unidatum.exchange.audit.reconciliation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.client.BalancesPage;
@@ -147,12 +146,6 @@ class DerivedEntriesTest {
             });
             assertThat(rows).isLessThan(trades / 20);
         }
-    }
-
-    @Test
-    void shouldRefuseTheCheckpointsOfAnOlderBuild() {
-        assertThatThrownBy(() -> postgres.execute(name, "INSERT INTO reconciliation_checkpoints VALUES (5, 1, 1, 1)"))
-                .hasMessageContaining("older than the ledger's layout");
     }
 
     private static Arguments damage(

@@ -73,7 +73,7 @@ class SlicedRunTest {
 
     @Test
     void shouldFindDamageOnBothSidesOfEveryBoundary() throws Exception {
-        ledger.execute("UPDATE ledger_entries SET amount = amount + 1 WHERE account_id > 0 AND asset_id = 1");
+        ledger.execute("UPDATE entry_rows SET amount = amount + 1 WHERE account_id > 0 AND asset_id = 1");
 
         final Report report = run(true);
 
@@ -132,26 +132,26 @@ class SlicedRunTest {
     @Test
     void shouldReportAnEventUntilItIsRepaired() throws Exception {
         ledger.execute("""
-                INSERT INTO ledger_entries VALUES (7, 5000, 1, now(), 1, 3, 1);
+                INSERT INTO entry_rows VALUES (7, 5000, 1, now(), 1, 3, 1);
                 INSERT INTO deposits VALUES ('d', 1000, 1, 1, 901, 0, now(), gen_random_uuid());
                 UPDATE journal_position SET sequence = 901""");
         run(false);
         assertThat(subjects(run(false))).containsExactly("event 7 BTC", "deposit at event 901");
 
-        ledger.execute("DELETE FROM ledger_entries WHERE account_id = 5000; DELETE FROM deposits");
+        ledger.execute("DELETE FROM entry_rows WHERE account_id = 5000; DELETE FROM deposits");
         assertThat(run(false).text()).contains("CLEAN");
     }
 
     @Test
     void shouldKeepAFullRunsDifferencesUntilAnotherHasFinishedWithoutThem() throws Exception {
         run(false);
-        ledger.execute("UPDATE ledger_entries SET amount = amount + 1 WHERE sequence = 898 AND entry = 1");
+        ledger.execute("UPDATE entry_rows SET amount = amount + 1 WHERE sequence = 898 AND entry = 1");
         final Report quick = run(false);
         assertThat(quick.isClean()).isTrue();
         quick.inherit(turn(ScanRunner.UNLIMITED).report());
         assertThat(subjects(quick)).containsExactly("event 898 BTC", "account 1299 BTC");
 
-        ledger.execute("UPDATE ledger_entries SET amount = amount - 1 WHERE sequence = 898 AND entry = 1");
+        ledger.execute("UPDATE entry_rows SET amount = amount - 1 WHERE sequence = 898 AND entry = 1");
         assertThat(subjects(turn(Duration.ZERO).report())).isEqualTo(subjects(quick));
         assertThat(turn(ScanRunner.UNLIMITED).report().text()).contains("CLEAN");
     }

@@ -190,7 +190,6 @@ class AdoptionTest {
 
     @Test
     void shouldRestoreAReleasedDepositThatTheNodeNeverShows() throws Exception {
-        harness.completeUpgrade();
         start(CustodyMode.POOLED);
         final String address = harness.depositAddress(FIRST + 2);
         harness.runUntil("at rest", harness::isAtRest);

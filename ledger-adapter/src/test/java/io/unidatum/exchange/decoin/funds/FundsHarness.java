@@ -18,7 +18,6 @@ import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.network.keys.MasterSeed;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.OperatorChecks;
 import java.io.IOException;
 import java.net.URI;
@@ -224,12 +223,6 @@ final class FundsHarness extends ChainHarness {
                 throw new IllegalStateException(ex);
             }
         });
-    }
-
-    /** Records the switch to the encoding version at which older adapters stop. */
-    void completeUpgrade() {
-        execute("INSERT INTO admin_audit VALUES (0, now(), 'EncodingVersionChanged', NULL, 0, gen_random_uuid(),"
-                + " jsonb_build_object('encodingVersion', " + EncodingVersions.GROUPS + "))");
     }
 
     /** Steps the agent until the only held item is one of this amount, and returns its number. */

@@ -119,9 +119,10 @@ class UnservedBlockTest {
 
     @Test
     void shouldHoldAnUnexplainedBalanceAsOneDepositAndCreditItOnRelease() throws Exception {
-        harness.completeUpgrade();
         harness.payInMilliseconds(deposits, 5 * DEC);
         harness.awaitHeld(5 * DEC);
+        harness.runUntil(
+                "the search has ended", () -> harness.number("SELECT count(unserved_height) FROM chain_scan") == 0);
         harness.pay(deposits, DEC);
         harness.runUntil("the served deposit is credited", () -> harness.ledger(FIRST + 1) == DEC);
 
@@ -136,20 +137,6 @@ class UnservedBlockTest {
         harness.runUntil("swept", () -> harness.balance(deposits) == 0 && harness.isAtRest());
         assertThat(harness.ledger(FIRST + 1)).isEqualTo(8 * DEC);
         harness.assertChainEqualsLedger();
-    }
-
-    /** An adapter of version 0.3.0 would credit such a deposit without a decision, since the balance covers it. */
-    @Test
-    void shouldRecordAnUnexplainedBalanceOnlyOnceNoOlderAdapterCanTakeOver() {
-        final String searches = "SELECT count(unserved_height) FROM chain_scan";
-        harness.payInMilliseconds(deposits, 5 * DEC);
-        harness.runUntil("the search has begun", () -> harness.number(searches) == 1);
-        harness.runFor(3_000);
-        assertThat(harness.number("SELECT count(*) FROM chain_deposits")).isZero();
-
-        harness.completeUpgrade();
-        harness.awaitHeld(5 * DEC);
-        harness.runUntil("the search has ended", () -> harness.number(searches) == 0);
     }
 
     private void hideHistory(final String address) {

@@ -48,11 +48,8 @@ class HistoryArchiveTest {
 
     private static final List<String> TABLES =
             List.of("orders", "trades", "ledger_entries", "order_reductions", "order_status_changes");
-    private static final String OPEN_IN_EACH_MONTH = "UPDATE orders SET status = 2 WHERE order_id IN (1, 51, 101)";
-
-    private static final String VERSION_13 = """
-            INSERT INTO admin_audit
-            VALUES (2, now(), 'EncodingVersionChanged', NULL, 0, gen_random_uuid(), '{"encodingVersion": 13}')""";
+    private static final String OPEN_IN_EACH_MONTH =
+            "UPDATE early_orders SET status = 2 WHERE order_id IN (1, 51, 101)";
 
     private static final String WAITS_FOR_FEBRUARY =
             "SELECT FROM pg_locks WHERE NOT granted AND relation = 'order_rows_2024_02_01'::regclass";
@@ -83,9 +80,9 @@ class HistoryArchiveTest {
 
         assertThat(archive(2)).isEqualTo(2);
         assertThat(query("SELECT count(*), min(trade_id) FROM trades")).containsExactly("80|81");
-        assertThat(query("SELECT pg_relation_size('ledger_entries_2024_01_01')"))
+        assertThat(query("SELECT pg_relation_size('ledger_entries_until_2024_03_01')"))
                 .containsExactly("0");
-        assertThatThrownBy(() -> execute("DELETE FROM trades_2024_01_01")).hasMessageContaining("append-only");
+        assertThatThrownBy(() -> execute("DELETE FROM trades_until_2024_03_01")).hasMessageContaining("append-only");
         assertClean();
 
         restore(0);
@@ -103,14 +100,15 @@ class HistoryArchiveTest {
     @Test
     void shouldKeepOrdersThatOutliveThePeriodWithTheirListsAndFills() throws Exception {
         execute("""
-                UPDATE orders SET status = 2 WHERE order_id = 1;
-                UPDATE orders SET list_id = 1, list_size = 2 WHERE order_id <= 2;
-                UPDATE orders SET updated_at = '2024-02-01Z' WHERE order_id = 7""");
+                UPDATE early_orders SET status = 2 WHERE order_id = 1;
+                UPDATE early_orders SET list_id = 1, list_size = 2 WHERE order_id <= 2;
+                UPDATE early_orders SET updated_at = '2024-02-01Z' WHERE order_id = 7""");
 
         // The writer cancels an order after it has been copied.
         try (HistoryArchive archive = open(step -> {
             if (step.startsWith("verified")) {
-                execute("UPDATE orders SET status = 4, last_sequence = 9999, updated_at = now() WHERE order_id = 1");
+                execute(
+                        "UPDATE early_orders SET status = 4, last_sequence = 9999, updated_at = now() WHERE order_id = 1");
             }
         })) {
             archive.archive(startOf(1));
@@ -129,7 +127,7 @@ class HistoryArchiveTest {
 
     @Test
     void shouldCountTheEntriesOfKeptTradesOnceOnBothSidesOfTheSwitch() throws Exception {
-        execute("UPDATE orders SET status = 2 WHERE order_id IN (1, 26)");
+        execute("UPDATE early_orders SET status = 2 WHERE order_id IN (1, 26)");
         final List<String> sums = query("SELECT account_id, asset_id, sum(amount) FROM ledger_entries"
                 + " WHERE booked_at < '2024-02-01Z' GROUP BY 1, 2 ORDER BY 1, 2");
         ledger.switchLayoutHalfwayThrough(0);
@@ -181,18 +179,7 @@ class HistoryArchiveTest {
     }
 
     @Test
-    void shouldRefuseTheSumsOfAnOlderBuildOnlyAfterTheSwitch() throws Exception {
-        final String sums = "INSERT INTO archive_sums VALUES ('trades', 1000, 1, 0)";
-        execute(sums);
-        ledger.switchLayout();
-
-        assertThatThrownBy(() -> execute(sums)).hasMessageContaining("older than the ledger's layout");
-    }
-
-    @Test
     void shouldApplyThePlanOfAReleasedNameToEveryTableBehindIt() throws Exception {
-        ledger.switchLayout();
-
         execute("""
                 UPDATE partition_plan SET unit = 'day', ahead = 1 WHERE table_name IN ('orders', 'ledger_entries');
                 SELECT ensure_partitions('2024-06-10Z')""");
@@ -228,11 +215,10 @@ class HistoryArchiveTest {
             ledger.switchLayoutHalfwayThrough(0);
         }
         final List<String> whole = contents();
-        assertThat(archive(3)).isEqualTo(3);
+        archiveWithoutMerging(3);
         final List<String> kept = contents();
         assertThat(partitionsOfTrades()).hasSize(4);
 
-        execute(VERSION_13);
         assertThat(archive(3)).isZero();
 
         assertThat(partitionsOfTrades()).containsExactly("trades_until_2024_04_01", "trades_2024_04_01");
@@ -261,7 +247,6 @@ class HistoryArchiveTest {
 
     @Test
     void shouldVerifyTheFilesOfMergedPeriodsAndKeepAnOlderBuildFromRestoringThem() throws Exception {
-        execute(VERSION_13);
         archive(3);
         final String first =
                 query("SELECT folder FROM archive_periods ORDER BY to_time").get(0);
@@ -278,8 +263,8 @@ class HistoryArchiveTest {
 
     @Test
     void shouldNameAViewOfAPartitionAndMergeTheOtherTables() throws Exception {
-        archive(3);
-        execute(VERSION_13 + "; CREATE VIEW report AS TABLE order_amendments_2024_02_01");
+        archiveWithoutMerging(3);
+        execute("CREATE VIEW report AS TABLE order_amendments_2024_02_01");
 
         assertThatThrownBy(() -> archive(3))
                 .hasMessageContaining("cannot be merged: view report depends on table order_amendments_2024_02_01");
@@ -290,8 +275,7 @@ class HistoryArchiveTest {
     void shouldKeepAChangeThatTheWriterMakesDuringAMerge() throws Exception {
         execute(OPEN_IN_EACH_MONTH);
         ledger.switchLayoutHalfwayThrough(0);
-        archive(3);
-        execute(VERSION_13);
+        archiveWithoutMerging(3);
         final FutureTask<Integer> merge = new FutureTask<>(() -> archive(3));
 
         try (Connection writer = source.getConnection()) {
@@ -312,8 +296,8 @@ class HistoryArchiveTest {
     @Test
     void shouldMergeNoMoreThanItsLimitAndRemoveTheCopyOfAnInterruptedMerge() throws Exception {
         execute(OPEN_IN_EACH_MONTH);
-        archive(3);
-        execute(VERSION_13 + "; CREATE TABLE orders_until_2024_02_01_kept (LIKE orders)");
+        archiveWithoutMerging(3);
+        execute("CREATE TABLE orders_until_2024_02_01_kept (LIKE orders)");
         final List<String> kept = contents();
 
         try (MaintenanceSession session = MaintenanceSession.tryOpen(source)) {
@@ -451,10 +435,10 @@ class HistoryArchiveTest {
                 .addMonths(4, TRADES_PER_MONTH)
                 .markReconciled();
         postgres.execute(database, """
-                UPDATE orders SET client_order_id = E'a,"b"\\n\\\\.\\n', client_list_id = '' WHERE order_id = 3;
+                UPDATE early_orders SET client_order_id = E'a,"b"\\n\\\\.\\n', client_list_id = '' WHERE order_id = 3;
                 INSERT INTO order_reductions SELECT accepted_sequence, order_id, account_id, 1, 1, created_at, 1
                 FROM orders;
-                INSERT INTO order_status_changes SELECT account_id, accepted_sequence, order_id, created_at, 1
+                INSERT INTO status_rows SELECT account_id, accepted_sequence, order_id, created_at, 1
                 FROM orders""");
     }
 
@@ -490,6 +474,17 @@ class HistoryArchiveTest {
 
     private HistoryArchive open(final Consumer<String> progress) throws SQLException {
         return new HistoryArchive(MaintenanceSession.tryOpen(source), folder, progress, ROWS_PER_FILE);
+    }
+
+    /** Leaves the archive as releases before 0.6.0 did, and as a command does that is interrupted. */
+    private void archiveWithoutMerging(final int months) throws SQLException {
+        try (HistoryArchive archive = open(step -> {
+            if (step.startsWith("merging")) {
+                throw new ArchiveException("interrupted");
+            }
+        })) {
+            assertThatThrownBy(() -> archive.archive(startOf(months))).hasMessage("interrupted");
+        }
     }
 
     private int archive(final int beforeMonth) throws SQLException, IOException {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -23,8 +22,9 @@ class PendingIndexesTest {
     private static final String WAITING_BUILD = " FROM pg_stat_activity WHERE datname = current_database()"
             + " AND query LIKE 'CREATE INDEX CONCURRENTLY%' AND wait_event = 'virtualxid'";
     private static final String INVALID = "SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid";
+    private static final String ACCOUNT_INDEXES = "SELECT FROM pg_class WHERE relname ~ '^trades_.aker_account$'";
     private static final String INDEXES_OF_ORDERS =
-            "SELECT indexname FROM pg_indexes WHERE tablename = stored_table('orders') ORDER BY 1";
+            "SELECT indexname FROM pg_indexes WHERE tablename = 'early_orders' ORDER BY 1";
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final String database = postgres.createEmptyDatabase();
@@ -33,7 +33,9 @@ class PendingIndexesTest {
     @Test
     void shouldBuildIndexesBesideTheWriterAndResumeAnInterruptedBuild() throws Exception {
         postgres.migrate(database, "117");
-        new GeneratedLedger(source, 2).addMonths(2, 8);
+        postgres.execute(database, """
+                INSERT INTO journal_position VALUES ('ledger', 0, 0, 0, 0, 0, 0);
+                SELECT ensure_partitions('2024-01-01Z')""");
         postgres.migrate(database, "latest");
         assertThat(postgres.query(database, "SELECT to_regclass('orders_closed')"))
                 .containsExactly("-");
@@ -52,19 +54,21 @@ class PendingIndexesTest {
 
             postgres.execute(
                     database,
-                    "SET lock_timeout = '30s'; UPDATE orders SET status = 4; SELECT ensure_partitions(now())");
+                    "SET lock_timeout = '30s'; UPDATE early_orders SET status = 4; SELECT ensure_partitions(now())");
             await().until(() -> !postgres.query(database, "SELECT pg_cancel_backend(pid)" + WAITING_BUILD)
                     .isEmpty());
             assertThatThrownBy(interrupted::get).hasCauseInstanceOf(SQLException.class);
         }
         assertThat(postgres.query(database, INVALID)).contains("orders_closed", "orders_closed_2024_01_01");
 
-        postgres.execute(database, "SELECT switch_layout()");
+        assertThat(postgres.query(database, ACCOUNT_INDEXES)).hasSize(2);
+
         build(step -> {});
         assertThat(postgres.query(database, INVALID)).isEmpty();
         assertThat(postgres.query(database, INDEXES_OF_ORDERS))
                 .isEqualTo(postgres.query(postgres.createDatabase(), INDEXES_OF_ORDERS))
                 .doesNotContain("orders_client_order_id");
+        assertThat(postgres.query(database, ACCOUNT_INDEXES)).isEmpty();
         assertThat(postgres.query(database, "TABLE pending_indexes")).isEmpty();
         assertThat(postgres.query(database, "SELECT FROM pg_partition_tree('orders_closed') WHERE isleaf"))
                 .hasSameSizeAs(postgres.query(database, "SELECT FROM partitions WHERE table_name = 'orders'"))

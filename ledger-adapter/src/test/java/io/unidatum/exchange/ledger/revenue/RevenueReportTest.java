@@ -131,7 +131,7 @@ class RevenueReportTest {
     void shouldNameAPeriodThatAnOlderReleaseArchivedUntilItIsRestored() throws SQLException, IOException {
         final List<String> expected = query(PLAIN_MARKETS);
         // The fills of this open order stay in the database, and must not pass for the whole period.
-        postgres.execute(database, "UPDATE orders SET status = 2 WHERE order_id = 1");
+        postgres.execute(database, "UPDATE early_orders SET status = 2 WHERE order_id = 1");
         try (HistoryArchive archive = HistoryArchive.open(source, folder, step -> {})) {
             archive.archive(startOf(1));
             postgres.execute(database, """

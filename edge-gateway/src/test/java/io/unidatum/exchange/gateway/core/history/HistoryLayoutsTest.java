@@ -39,9 +39,9 @@ class HistoryLayoutsTest {
 
     /** Interleaves the groups, lets members end before their heads, and puts stored entries between derived ones. */
     private static final String MIX = """
-            UPDATE orders SET instrument_id = 1 + order_id % 2, status = 3 + (order_id % 3 = 0)::int,
+            UPDATE early_orders SET instrument_id = 1 + order_id % 2, status = 3 + (order_id % 3 = 0)::int,
               last_sequence = last_sequence + order_id * 7 % 11 * 20;
-            INSERT INTO ledger_entries
+            INSERT INTO entry_rows
             SELECT sequence + 1, 1002, 5, traded_at, 12, 2, 4 FROM trades WHERE trade_id % 3 = 0""";
 
     private static final String BALANCES = """

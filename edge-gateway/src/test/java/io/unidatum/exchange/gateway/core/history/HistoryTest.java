@@ -97,9 +97,10 @@ class HistoryTest {
             order(statement, 12, 1001, 2, 4, 100, 0, "'old'");
             order(statement, 13, 1001, 1, 1, 100, 0, "NULL");
             order(statement, 14, 1002, 1, 3, 100, 100, "NULL");
-            statement.execute("UPDATE orders SET order_type = 4, flags = 2, self_trade_prevention = 3, stop_price ="
-                    + " 9900000000, linked_order_id = 15, expire_time = '2026-02-01T00:00:00Z', triggered_at ="
-                    + " '2026-01-02T03:04:05Z' WHERE order_id = 11");
+            statement.execute(
+                    "UPDATE early_orders SET order_type = 4, flags = 2, self_trade_prevention = 3, stop_price ="
+                            + " 9900000000, linked_order_id = 15, expire_time = '2026-02-01T00:00:00Z', triggered_at ="
+                            + " '2026-01-02T03:04:05Z' WHERE order_id = 11");
             statement.execute("INSERT INTO trades (trade_id, sequence, instrument_id, instrument_sequence, price,"
                     + " quantity, notional, maker_order_id, taker_order_id, maker_account, taker_account, maker_fee,"
                     + " taker_fee, traded_at, taker_side) VALUES (7, 70, 1, 5, 10000000000, 60, 60, 10, 14, 1001, 1002,"
@@ -369,7 +370,7 @@ class HistoryTest {
             final long filled,
             final String clientOrderId)
             throws SQLException {
-        statement.execute("INSERT INTO orders VALUES (" + orderId + ", " + account + ", " + instrumentId
+        statement.execute("INSERT INTO early_orders VALUES (" + orderId + ", " + account + ", " + instrumentId
                 + ", 10000000000, " + quantity + ", " + filled + ", " + filled + ", 1, 1, 2, now(), now(), 0, 1000,"
                 + " 2000, 0, 1, 1, 1, 1, " + status + ", " + (status == 4 ? "1" : "NULL")
                 + ", gen_random_uuid(), " + clientOrderId + ")");

@@ -67,7 +67,7 @@ public final class TradeFlow {
             operate(encoders.credit(clean(), validUntil(), FIRST_ACCOUNT + i, DEC, DEC_EACH));
             operate(encoders.credit(clean(), validUntil(), FIRST_ACCOUNT + i, USD, USD_EACH));
         }
-        // The version decides the ledger's layout. It comes last, since newer ones check operators' signatures.
+        // The version comes last, since newer ones check operators' signatures.
         operate(encoders.encodingVersion(clean(), validUntil(), EncodingVersions.LAST));
     }
 

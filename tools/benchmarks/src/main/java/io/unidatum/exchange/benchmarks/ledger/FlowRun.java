@@ -40,12 +40,8 @@ final class FlowRun {
     }
 
     /** Writes the accounts and the first orders, and gives the planner statistics of them. */
-    void warmUp(final int accounts, final boolean hasCompactLayout) throws SQLException {
+    void warmUp(final int accounts) throws SQLException {
         ledger.journal.prepareOrders(Math.max(WARM_UP_ORDERS, accounts));
-        ledger.catchUp();
-        if (hasCompactLayout) {
-            ledger.awaitCompactLayout();
-        }
         ledger.journal.showAll();
         ledger.catchUp();
         vacuum("VACUUM ANALYZE ", Storage.changedTables(ledger));

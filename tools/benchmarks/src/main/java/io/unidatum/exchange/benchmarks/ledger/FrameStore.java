@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.JournalSink;
 import io.unidatum.exchange.ledger.JournalSource;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -78,6 +79,11 @@ public final class FrameStore implements JournalSource, JournalSink {
     /** Makes the first {@code frames} frames visible to the reader. May be called from any thread. */
     public void show(final long frames) {
         visible = frames;
+    }
+
+    @Override
+    public int encodingVersion() {
+        return EncodingVersions.LAST;
     }
 
     @Override

@@ -89,15 +89,6 @@ final class MeasuredLedger implements AutoCloseable {
         }
     }
 
-    /** Waits until the adapter has made the switch that follows encoding version 11. */
-    void awaitCompactLayout() throws SQLException {
-        final long startNs = System.nanoTime();
-        while (!Sql.is(connection, "SELECT switched_at IS NOT NULL FROM ledger_layout")) {
-            requireProgress(startNs);
-            LockSupport.parkNanos(2 * GeneratedJournal.TICK_NS);
-        }
-    }
-
     /** Shows one new order, and returns the time until it is committed for a reader that waits, in ns. */
     long timeLoneOrder() throws SQLException {
         journal.prepareLoneOrder();

@@ -53,7 +53,7 @@ public final class MeasuredLedgerProgram {
         final GeneratedJournal journal = new GeneratedJournal(flow, LedgerBenchmark.rate(settings), traffic, seed);
         try (MeasuredLedger ledger = new MeasuredLedger(postgres, part.label(), journal, settings)) {
             final FlowRun run = new FlowRun(ledger, postgres, settings);
-            run.warmUp(flow.accounts(), traffic.hasGroups());
+            run.warmUp(flow.accounts());
             if (part == LedgerPart.TRADING && parts.contains(LedgerPart.IDLE)) {
                 // The other build may still be warming up until it has passed the baton too.
                 Baton.pass();

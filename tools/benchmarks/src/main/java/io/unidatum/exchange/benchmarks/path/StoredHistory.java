@@ -15,8 +15,7 @@ import java.util.List;
 final class StoredHistory {
     /** Indexes that are dropped because market queries do not use them and they slow down the load. */
     private static final String OTHER_INDEXES =
-            "trades_maker_order, trades_taker_order, trades_maker_account, trades_taker_account,"
-                    + " trades_maker_market, trades_taker_market";
+            "trades_maker_order, trades_taker_order, trades_maker_market, trades_taker_market";
 
     private static final String MARKET = "CREATE INDEX trades_instrument ON trades (instrument_id, trade_id)";
 

@@ -111,7 +111,6 @@ final class PagedLedger {
         Flyway.configure().dataSource(source).outputQueryResults(false).load().migrate();
         Sql.execute(connection, sql("session"));
         Sql.execute(connection, sql("reference"));
-        Sql.execute(connection, "SELECT switch_layout()");
     }
 
     private void select(final long first, final long end) {

@@ -7,7 +7,6 @@ SET synchronous_commit = off;
 SET maintenance_work_mem = '512MB';
 
 -- name: reference
-DROP INDEX IF EXISTS trades_maker_account, trades_taker_account;
 INSERT INTO assets (asset_id, name, sequence, created_at)
 SELECT n, CASE WHEN n > $markets THEN 'USD' ELSE 'A' || n END, 1, $start FROM generate_series(1, $markets + 1) n;
 INSERT INTO instruments

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prevents an operator from enabling an encoding version that would stop a reader of the journal, or at which the
- * ledger could not switch its layout. It uses only the processes' status ports.
+ * Prevents an operator from enabling an encoding version that would stop a reader of the journal. It uses only
+ * the processes' status ports.
  *
  * @param gateways the host:port of each gateway that the settings list; a ledger adapter finds the others.
  */
@@ -20,7 +20,7 @@ record UpgradeCheck(List<String> gateways, List<String> publishers, List<String>
     /**
      * Checks that every reader knows the version.
      *
-     * @param isForced whether to accept what cannot be checked, and a layout that cannot be switched yet.
+     * @param isForced whether to accept what cannot be checked.
      * @return the doubts that were accepted.
      * @throws UserError if an older process runs, or if there is a doubt and the check is not forced.
      */
@@ -50,7 +50,7 @@ record UpgradeCheck(List<String> gateways, List<String> publishers, List<String>
                 .map(endpoint -> Health.getPatiently("http://" + endpoint + UpgradeReport.PATH))
                 .filter(Health.Response::ok)
                 .map(response -> HealthJson.readOrEmpty(response.body(), UpgradeReport.class))
-                .filter(report -> report.gateways() != null && report.obstacles() != null)
+                .filter(report -> report.gateways() != null)
                 .findFirst();
     }
 
@@ -72,10 +72,6 @@ record UpgradeCheck(List<String> gateways, List<String> publishers, List<String>
                     older.add("the gateway that has PostgreSQL's session " + gateway.pid()
                             + (gateway.address() == null ? "" : ", from " + gateway.address()));
                 }
-            }
-            if (!report.obstacles().isEmpty()) {
-                doubts.add("the ledger keeps its original layout until these are removed: "
-                        + String.join("; ", report.obstacles()));
             }
         }
 

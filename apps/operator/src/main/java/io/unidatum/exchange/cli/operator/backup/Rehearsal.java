@@ -58,6 +58,7 @@ final class Rehearsal {
         ledgerContext.members = members;
         ledgerContext.bindHost = host;
         ledgerContext.ownHost = host;
+        ledgerContext.isScratchCopy = true;
         ledgerContext.statusPort = BASE_PORT + MemberEndpoints.PORTS_PER_MEMBER - 2;
         ledgerContext.postgres.host = host;
         ledgerContext.postgres.port = BASE_PORT + MemberEndpoints.PORTS_PER_MEMBER - 1;

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeCheckTest {
     private static final int VERSION = 11;
     private static final Map<String, Object> CURRENT = Map.of("knownEncodingVersion", VERSION);
-    private static final UpgradeReport READY =
-            new UpgradeReport(List.of(new UpgradeReport.Gateway(7, null, VERSION)), List.of());
+    private static final UpgradeReport READY = new UpgradeReport(List.of(new UpgradeReport.Gateway(7, null, VERSION)));
 
     private final List<AutoCloseable> servers = new ArrayList<>();
 
@@ -56,8 +55,7 @@ class UpgradeCheckTest {
         final String gateway = gateway(Map.of("status", "UP"));
         final String publisher = process(Map.of());
         final String standby = process(Map.of("knownEncodingVersion", VERSION - 1));
-        final String active =
-                ledger(new UpgradeReport(List.of(new UpgradeReport.Gateway(7, "10.77.0.3", 0)), List.of()));
+        final String active = ledger(new UpgradeReport(List.of(new UpgradeReport.Gateway(7, "10.77.0.3", 0))));
         final UpgradeCheck check = new UpgradeCheck(List.of(gateway), List.of(publisher), List.of(standby, active));
 
         assertThatThrownBy(() -> check.require(VERSION, true))
@@ -73,13 +71,6 @@ class UpgradeCheckTest {
     @Test
     void shouldNeedForceIfNoLedgerAdapterCanRuleOutOlderGateways() throws IOException {
         assertNeedsForce(new UpgradeCheck(List.of(), List.of(), List.of(stopped())), "no ledger adapter");
-    }
-
-    @Test
-    void shouldNeedForceIfTheLayoutCannotBeSwitched() throws IOException {
-        final String ledger = ledger(new UpgradeReport(List.of(), List.of("publication warehouse")));
-
-        assertNeedsForce(new UpgradeCheck(List.of(), List.of(), List.of(ledger)), "publication warehouse");
     }
 
     @Test

@@ -27,7 +27,6 @@ class LockTableCheckTest {
     @Test
     void shouldWarnOfADailyPlanAndFailOnceThePartitionsExist() throws SQLException {
         final String database = postgres.createPartitionedDatabase();
-        postgres.execute(database, "SELECT switch_layout()");
         assertThat(check(database)).startsWith("OK      max_locks_per_transaction: 64;");
 
         postgres.execute(database, "UPDATE partition_plan SET unit = 'day', ahead = 7");
