@@ -101,7 +101,7 @@ step_upgrade() {
     check clean 'emov' make clean
 }
 
-# A rolling upgrade is refused. After one with a stop, the installation opts in to pgBackRest.
+# A rolling upgrade is refused. After a stop, 'up' upgrades the data. Then the installation opts in to pgBackRest.
 step_stopped_upgrade() {
     local old_build=$stopped_build new_build new_image=${EXCHANGE_IMAGE:-exchange:latest} root=$root
     local email=upgrade@example.com password old_backups
@@ -117,7 +117,8 @@ step_stopped_upgrade() {
     check down 'emov' make down
     check up 'Set BACKUP_POSTGRES' refuses make up
     local -x BACKUP_POSTGRES=dump
-    check up 'Made backup.key' make up
+    check up 'The data is upgraded' make up
+    check up 'needs no upgrade' "$root/deploy/exchange" operator upgrade --check
     check_upgraded_exchange
 
     BACKUP_POSTGRES=pgbackrest

@@ -7,6 +7,10 @@ patience=${START_TIMEOUT_S:-900}
 own=app.kubernetes.io/instance=$release
 component=app.kubernetes.io/component
 nodes=("$release"-node-{0,1,2})
+how_to_stop="Stop every process of the exchange before you upgrade"
+
+# shellcheck source=deploy/upgrade.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../upgrade.sh"
 
 fail() {
     echo "${0##*/}: $*" >&2
@@ -38,16 +42,11 @@ node_response() {
 # node_health POD: prints the node's /health, and fails unless it is UP.
 node_health() { node_response "$1" | grep '"status":"UP"'; }
 
-# A build is recognised by the newest encoding version that it knows, which is 13 for 0.6.0. Silence proves nothing.
-require_upgrade_window() {
-    local node known='"knownEncodingVersion" *: *([0-9]+)'
-    for node in "${nodes[@]}"; do
-        if [[ $(node_response "$node") =~ $known ]] && ((BASH_REMATCH[1] < 13)); then
-            fail "$node is too old to run beside this build, so nothing was restarted." \
-                "A rolling upgrade starts from 0.6.0. Stop every process of the exchange before you upgrade," \
-                "or upgrade to 0.6.0 first: see 'exchange manual upgrade#older-builds'"
-        fi
-    done
+node_reports() {
+    local node
+    for node in "${nodes[@]}"; do echo "$node $(node_response "$node" | tr -d '\r\n')"; done
 }
+
+operator() { kube exec "statefulset/$release-operator" -- start "$@"; }
 
 is_leader() { [[ $(node_health "$1") == *'"role":"LEADER"'* ]]; }

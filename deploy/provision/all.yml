@@ -34,12 +34,13 @@
         - import_tasks: tasks/settings.yml
         - import_tasks: tasks/node.yml
 
-- name: Set the exchange up, and give new keys their roles
+- name: Upgrade old data, set the exchange up, and give new keys their roles
   hosts: localhost
   tasks:
     - name: Tell the operator's command where the exchange is
       template: {src: hosts.env.j2, dest: "{{ folder }}/.hosts.env", mode: "600"}
       diff: false
+    - import_tasks: tasks/upgrade.yml
     - name: Genesis and roles
       command: "{{ deploy }}/image/bin/give-roles {{ folder }}/exchange {{ secrets }}/operator"
       register: given

@@ -29,12 +29,6 @@ service_container() {
 
 on_primary() { docker exec --interactive --env "PGUSER=$(setting POSTGRES_USER exchange)" "$(service_container postgres)" "$@"; }
 
-# Others may be unhealthy until the restore is complete.
-await_services() {
-    local service
-    for service; do await_healthy --filter "label=com.docker.compose.service=$service"; done
-}
-
 primary_has_data() {
     [ -n "$(volume postgres)" ] && docker run --rm --network=none --volume "$(volume postgres):/primary:ro" \
         --entrypoint=test "$(postgres_image)" -s /primary/PG_VERSION
@@ -43,6 +37,7 @@ primary_has_data() {
 check_deployment() {
     remove_restore_containers
     require_image
+    require_database_roles
     require_networks
     require_backups
     [ -n "${OPERATOR_KEY_FILE:-}" ] \

@@ -229,6 +229,8 @@ start_exchange() {
         start_processes node
         # A node counts as healthy while it replays its log, which can take longer than an operator's command waits.
         await "the nodes to elect a leader" has_leader
+        # The other commands refuse an exchange that is too old to serve. The backup itself is the way back.
+        operator upgrade --yes --have-backup
         once halt_markets "halting all markets"
         # The backup knows only the keys of its time.
         grant_roles
@@ -288,6 +290,7 @@ restore_exchange() {
         if $with_nodes; then
             list_losses "$restores/check"
             name_given_up_records
+            echo "If the backup's encoding version is below 13, the restored data is upgraded to 13. The backup stays as it is."
         else
             echo "The ledger catches up from the journal. Later changes to log-ins, address books and webhooks are lost."
             echo "Log-ins that have changed are locked if the old database can still be read."

@@ -28,12 +28,14 @@ case "$*" in
     *bin/pg_dump*) [[ $* == */15/* ]] ;;
     *"preflight backups") cat "$CLUSTER/preflight"; exit 1 ;;
     *"start status") cat "$CLUSTER/status"; grep -q 'is healthy' "$CLUSTER/status" ;;
-    *.replicas*) echo 2 ;;
+    *"start upgrade --check") echo "what the check has found"; exit "$(cat "$CLUSTER/check")" ;;
+    *"start upgrade --yes") echo "upgrade the data" >>"$CLUSTER/log" ;;
+    *.replicas*) cat "$CLUSTER/replicas" ;;
     "get pod/"*) if grep -q "delete pod ${2#pod/}" "$CLUSTER/log"; then echo new; else echo old; fi ;;
     *updateRevision*) echo new ;;
     "get statefulsets,"*) echo statefulset/exchange-gateway ;;
     "exec exchange-node-2 "*) [ ! -s "$CLUSTER/health" ] || { cat "$CLUSTER/health"; exit; } ;;&
-    "exec exchange-node-1 "*) echo '{"status":"UP","role":"LEADER","lastSequence":7}' ;;
+    "exec exchange-node-1 "*) cat "$CLUSTER/leader" ;;
     "exec exchange-node-"*) grep -q "$2" "$CLUSTER/breaks" && grep -q "delete pod $2" "$CLUSTER/log" \\
         || echo '{"status":"UP","role":"FOLLOWER","lastSequence":7}' ;;
     apply* | label*) cat >/dev/null ;;
@@ -48,6 +50,11 @@ sed -n 's/^ *imageName: //p' "$CLUSTER/manifests" >>"$CLUSTER/images"
 """
 
 
+def health(role: str, version: int, known_version: int) -> str:
+    versions = f'"encodingVersion":{version},"knownEncodingVersion":{known_version}'
+    return f'{{"status":"UP","role":"{role}","lastSequence":7,{versions}}}'
+
+
 class InstallTest(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -60,17 +67,17 @@ class InstallTest(unittest.TestCase):
         (self.secrets / "backups/backup.key").write_text("a key\n")
         (self.secrets / "backups/backup.key.confirmed").write_text(hashlib.sha256(b"a key").hexdigest())
         state = {"log": "", "breaks": "", "size": "100Gi", "fields": "failoverQuorum", "image": "", "health": ""}
-        state |= {"job": "", "status": "The exchange is healthy."}
+        state |= {"job": "", "status": "The exchange is healthy.", "replicas": "2", "leader": health("LEADER", 14, 14)}
         for name, text in {"kubectl": KUBECTL, "helm": HELM, **state}.items():
             (self.folder / name).write_text(text)
             (self.folder / name).chmod(0o700)
 
-    def install(self) -> tuple[str, list[str]]:
+    def install(self, **settings: str) -> tuple[str, list[str]]:
         """Returns its last words if it fails, and what it did to the cluster."""
         env = {"PATH": f"{self.folder}:{os.environ['PATH']}", "CLUSTER": str(self.folder), "START_TIMEOUT_S": "1"}
-        result = subprocess.run(
-            [HERE / "../install", self.folder], env=os.environ | env, capture_output=True, text=True, timeout=120
-        )
+        env |= settings
+        command = [HERE / "../install", self.folder]
+        result = subprocess.run(command, env=os.environ | env, input="", capture_output=True, text=True, timeout=120)
         return result.stderr if result.returncode else "", (self.folder / "log").read_text().splitlines()
 
     def test_renews_readers_then_followers_then_the_leader(self) -> None:
@@ -93,10 +100,43 @@ class InstallTest(unittest.TestCase):
         self.assertIn("settings.DECOIN_NODE_URL is not set", problem)
         self.assertEqual(done, [])
 
-    def test_upgrades_recent_nodes_whose_data_is_old(self) -> None:
-        (self.folder / "health").write_text(
-            '{"status":"UP","role":"FOLLOWER","lastSequence":7,"encodingVersion":3,"knownEncodingVersion":13}'
-        )
+    def test_changes_nothing_beside_an_older_build_below_the_lowest_served_version(self) -> None:
+        (self.folder / "leader").write_text(health("LEADER", 12, 13))
+        problem, done = self.install()
+        self.assertIn("but the exchange is at 12", problem)
+        self.assertEqual(done, [])
+
+    def test_upgrades_beside_a_node_that_is_replaying_old_data(self) -> None:
+        (self.folder / "leader").write_text(health("LEADER", 13, 13))
+        (self.folder / "health").write_text(health("FOLLOWER", 3, 13))
+        self.assertEqual(self.install()[0], "")
+
+    def prepare_old_data(self, status_of_check: int) -> None:
+        (self.folder / "leader").write_text(health("LEADER", 8, 14))
+        (self.folder / "check").write_text(str(status_of_check))
+
+    def test_upgrades_old_data_after_confirmation_and_before_it_waits_for_the_gateways(self) -> None:
+        self.prepare_old_data(3)
+        problem, done = self.install()
+        self.assertIn("CONFIRM_UPGRADE=true", problem)
+        self.assertNotIn("upgrade the data", done)
+        problem, done = self.install(CONFIRM_UPGRADE="true")
+        self.assertEqual(problem, "")
+        self.assertLess(done.index("upgrade the data"), done.index("rollout status statefulset/exchange-gateway"))
+
+    def test_leaves_old_data_alone_if_the_check_fails(self) -> None:
+        self.prepare_old_data(1)
+        problem, done = self.install(CONFIRM_UPGRADE="true")
+        self.assertIn("cannot be upgraded yet", problem)
+        self.assertNotIn("upgrade the data", done)
+
+    def test_asks_nothing_about_a_new_exchange(self) -> None:
+        self.prepare_old_data(0)
+        self.assertEqual(self.install()[0], "")
+
+    def test_leaves_the_upgrade_of_restored_data_to_the_restore(self) -> None:
+        self.prepare_old_data(1)
+        (self.folder / "replicas").write_text("0")
         self.assertEqual(self.install()[0], "")
 
     def test_stops_at_a_node_that_does_not_come_back(self) -> None:

@@ -73,6 +73,20 @@
     quiet: true
   when: node.json.knownEncodingVersion is defined
 
+- name: Refuse a rolling upgrade below encoding version 13
+  vars:
+    # A node that is replaying its log reports a lower one.
+    version_in_use: "{{ ([0] + groups.members | map('extract', hostvars, 'node') | selectattr('json.encodingVersion', 'defined')
+      | map(attribute='json.encodingVersion') | select | list) | max }}"
+  assert:
+    that: version_in_use | int >= 13
+    fail_msg: >-
+      A rolling upgrade needs encoding version 13, but the exchange is at {{ version_in_use }}, so nothing was changed.
+      Stop every process of the exchange before you upgrade, or first run 'admin encoding-version 13' with the old build:
+      see 'exchange manual upgrade#older-builds'
+    quiet: true
+  when: node.json.knownEncodingVersion | default(14) < 14
+
 - name: Ask whether the gateway serves
   uri: {url: "http://{{ address }}:{{ status_ports.gateway }}/health", use_proxy: false}
   when: address in nodes and owner.stdout != ''

@@ -29,6 +29,7 @@ exchange_restore() {
 }
 
 operator() {
+    echo "$*" >>commands
     [ "$1" != "${KILL_AT:-}" ] || kill -KILL $$
     [ "$1" != "${FAIL_AT:-}" ]
 }

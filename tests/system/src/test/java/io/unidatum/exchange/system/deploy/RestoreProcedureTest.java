@@ -43,6 +43,21 @@ class RestoreProcedureTest {
     }
 
     @Test
+    void shouldUpgradeTheRestoredDataBeforeAnyOtherCommand() throws Exception {
+        assertThat(restore(Map.of("FAIL_AT", "upgrade"))).contains("is upgraded to 13", "the restore is unfinished");
+
+        restore(Map.of());
+
+        assertThat(Files.readAllLines(folder.resolve("commands")))
+                .containsExactly(
+                        "upgrade --yes --have-backup",
+                        "upgrade --yes --have-backup",
+                        "admin halt all --reason restore",
+                        "settlement adopt",
+                        "reconcile");
+    }
+
+    @Test
     void shouldFinishAlthoughTheReconciliationIsNotClean() throws Exception {
         assertThat(restore(Map.of("FAIL_AT", "reconcile"))).contains("its reconciliation is not clean");
         assertThat(folder.resolve("restores/unfinished")).doesNotExist();
