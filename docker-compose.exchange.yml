@@ -714,7 +714,6 @@ services:
     volumes:
       - postgres-standby:${POSTGRES_DATA:-/var/lib/postgresql/data}
       - postgres-secrets:/secrets:ro
-      - postgres-state:/var/tmp:ro
       - ./deploy/postgres:/scripts:ro
 
   redis: &redis

@@ -81,9 +81,7 @@ check_failover() {
     crash postgres
     in_volume postgres-state 'rm standby-state'
     check 'state lost' 'unknown state' refuses make failover-db
-    # Now the volumes are as earlier versions left them.
-    in_volume postgres-standby 'rm watched'
-    check 'older volumes' 'a standby that follows it' make failover-db
+    ACCEPT_LOSS=true check 'state lost' 'a standby that follows it' make failover-db
 
     crash postgres-standby
     check 'stale standby' committed commit 6

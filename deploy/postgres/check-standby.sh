@@ -8,11 +8,8 @@ fi
 
 if [ -e /state/standby-state ]; then
     state=$(cat /state/standby-state)
-elif [ -e /standby/watched ]; then
-    state="in an unknown state, because the volume postgres-state was lost"
 else
-    # These volumes are from a version whose primary never began to commit alone by itself.
-    state=synchronous
+    state="in an unknown state, because the volume postgres-state has no record of it"
 fi
 [ "$state" != synchronous ] || exit 0
 

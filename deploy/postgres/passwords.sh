@@ -9,7 +9,7 @@ for role in "$POSTGRES_USER" owner gateway replicator; do
         *) export file=/secrets/postgres-$role.password ;;
     esac
     # Statements are logged in production, and a standby that is away would be waited for.
-    [ ! -r "$file" ] || psql --username="$POSTGRES_USER" --dbname=postgres --set=ON_ERROR_STOP=1 --quiet --set=role="$role" <<'SQL'
+    psql --username="$POSTGRES_USER" --dbname=postgres --set=ON_ERROR_STOP=1 --quiet --set=role="$role" <<'SQL'
 SET log_statement = 'none'; SET log_min_error_statement = 'panic';
 SET synchronous_commit = local;
 \set password `cat "$file"`

@@ -13,13 +13,6 @@ copy=$PGDATA/copy
 # A primary that does not answer is followed when it does.
 is_too_far_behind() { [ "$(ask "SELECT wal_status $slot" || true)" = lost ]; }
 
-# Tells check-standby.sh that the primary records this standby's state, so that a missing record is a lost one.
-mark_as_watched() {
-    until [ -e "${STANDBY_STATE_FILE:-}" ]; do sleep 0.5; done
-    touch "$PGDATA/watched"
-    sync "$PGDATA"
-}
-
 # A standby that was hung or cut off for too long would request the missing WAL for ever. Docker restarts it.
 stop_when_too_far_behind() {
     until sleep 30 && is_too_far_behind; do :; done
@@ -55,7 +48,6 @@ echo "primary_conninfo = 'host=$PRIMARY user=replicator application_name=standby
     >>"$PGDATA/postgresql.auto.conf"
 # A new volume has the mode of the image's folder, which PostgreSQL refuses.
 chmod 700 "$PGDATA"
-# These must not be children of the server, which would take the failure of an unknown child for a crash.
-(mark_as_watched &)
+# This must not be a child of the server, which would take the failure of an unknown child for a crash.
 (stop_when_too_far_behind &)
 exec "$@"

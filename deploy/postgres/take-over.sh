@@ -9,7 +9,7 @@ rm -f "$PGDATA/PG_VERSION"
 find "$PGDATA" -mindepth 1 ! -path "$copy" -delete
 cp --archive /standby/. "$copy"
 # The standby may have been about to copy the primary anew.
-rm -rf "$copy/postmaster.pid" "$copy/copy" "$copy/watched"
+rm -rf "$copy/postmaster.pid" "$copy/copy"
 
 sql() {
     psql --username="$POSTGRES_USER" --dbname=postgres --set=ON_ERROR_STOP=1 --quiet --output=/dev/null --command="$1"

@@ -5,7 +5,6 @@
   hosts: members
   max_fail_percentage: 0
   vars:
-    postgres_failover: automatic
     set_up_by_hand: true
   tasks:
     - name: Refuse hosts that lack their certificate, or that provision manages entirely

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
-# PostgreSQL's part of a restore on hosts: three servers under Patroni, or a pair. The first host gets the restored data,
-# and the others copy it from there.
+# PostgreSQL's part of a restore on hosts: three servers under Patroni, or a pair that was set up by hand. The first host
+# gets the restored data, and the others copy it from there.
 
 declare -A database_folder=() database_unit=()
 IFS=, read -r -a database_hosts <<<"$(setting POSTGRES_HOST '' | sed 's/:[0-9]*//g')"
@@ -29,9 +29,6 @@ find_primary() {
 }
 
 on_primary() { on "$primary" postgres "$@"; }
-
-# provision_script HOST NAME ARGUMENT...: runs one of provision's scripts, which hosts that were set up by hand lack.
-provision_script() { on "$1" root env SECOND_SITE=off bash -c "$(<"$deploy/provision/files/$2")" "${@:2}"; }
 
 stage_database_files() {
     local host=${database_hosts[0]} data=$scratch/postgres timeline
@@ -103,13 +100,14 @@ start_database() {
             on "$host" root release_unit patroni always
         else
             on "$host" root systemctl --quiet unmask "${database_unit[$host]}"
-            provision_script "$host" exchange-postgres follow "$primary"
+            on "$host" root follow_primary "$primary"
         fi
     done
     if uses_patroni; then
         await "a standby to copy the primary" has_synchronous_standby
     elif ((${#database_hosts[@]} > 1)); then
-        provision_script "$primary" exchange-postgres await-standby "$(setting START_TIMEOUT_S 300)"
+        await "the standby to follow the primary" on "$primary" postgres is_followed
+        on "$primary" postgres commit_with_standby
     fi
 }
 
@@ -117,5 +115,5 @@ start_database() {
 renew_passwords() {
     local secrets=/var/lib/exchange/secrets
     printf '%s\n' "$(<"$secrets/postgres.password")" "$(on "${node_hosts[0]}" root cat "$secrets/gateway.password")" \
-        | provision_script "$primary" postgres-roles
+        | on "$primary" root env SECOND_SITE=off bash -c "$(<"$deploy/provision/files/postgres-roles")" postgres-roles
 }

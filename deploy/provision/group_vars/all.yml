@@ -22,8 +22,6 @@ other_hosts: []
 # Machines of their own that send webhooks. With one, gateways offer them; with two, either may be lost.
 webhook_senders: []
 postgres_settings: {}
-# Three servers under Patroni (automatic), or two without it (manual). An existing pair migrates only if you ask.
-postgres_failover: "{{ 'manual' if 'patroni' not in postgres_roles and postgres_roles | reject('eq', 'empty') else 'automatic' }}"
 # Overrides of templates/patroni-cluster.yml.j2.
 patroni_settings: {}
 # The releases that a run accepts: those of Debian 12 and 13. etcd 3.6 lacks the API that Patroni uses here.
@@ -71,8 +69,6 @@ self_signed: "{{ lookup('pipe', 'openssl x509 -noout -subject_hash -issuer_hash 
 # PostgreSQL, from the facts of tasks/postgres-survey.yml.
 postgres_roles: "{{ groups.members | map('extract', hostvars, ['postgres', 'role']) }}"
 set_up_by_hand: false
-uses_patroni: "{{ postgres_failover == 'automatic' }}"
-database_hosts: "{{ nodes if uses_patroni else nodes[:2] }}"
 # The server whose data the others copy, as long as Patroni does not decide that.
 postgres_origin: "{{ groups.members[postgres_roles.index('primary')] if 'primary' in postgres_roles else nodes[0] }}"
 postgres_configuration: /etc/postgresql/{{ postgres.version }}/main
@@ -104,9 +100,7 @@ vault_standbys: "{{ [vault_standby_host ~ ':' ~ status_ports.vault,
 # Backups. pgBackRest is configured by the first run that reaches all of PostgreSQL's hosts.
 backup_settings: "{{ settings | combine(process_settings.backups | default({})) }}"
 backup_folder: "{{ ['/var/lib/exchange', backup_settings.BACKUP_FOLDER | default('backups') | replace('DATA_DIR/', '')] | path_join }}"
-# A folder without a key is an older site's, or only serves 'provision FOLDER postgres'. Neither has set pgBackRest up.
-has_had_backup_key: "{{ (secrets ~ '/backups/backup.key') is file or (secrets ~ '/pgbackrest') is directory }}"
-uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest' if has_had_backup_key else 'dump') == 'pgbackrest' }}"
+uses_pgbackrest: "{{ backup_settings.BACKUP_POSTGRES | default('pgbackrest') == 'pgbackrest' }}"
 has_pgbackrest: "{{ uses_pgbackrest and (secrets ~ '/pgbackrest') is directory }}"
 archive_settings: "{{ postgres_configuration }}/conf.d/pgbackrest.conf"
 

@@ -1,5 +1,7 @@
 # A site that has never had a key makes dumps. With a key, the default method would restart its PostgreSQL unasked.
 - name: Refuse to choose the method of an older site's backups
+  vars:
+    has_had_backup_key: "{{ (secrets ~ '/backups/backup.key') is file or (secrets ~ '/pgbackrest') is directory }}"
   assert:
     that: has_had_backup_key or backup_settings.BACKUP_POSTGRES | default('', true) != '' or (secrets ~ '/exchange.id') is not file
     fail_msg: >-

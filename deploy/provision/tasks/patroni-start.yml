@@ -26,7 +26,6 @@
         runuser -u postgres -- $bin/pg_checksums --enable --pgdata="$data"
     fi
     {% endif %}
-    rm -f /usr/local/sbin/exchange-postgres
     # The server is about to start with these settings, so it needs no further restart.
     exchange-when-changed --run postgres-settings {{ postgres_configuration }}/conf.d -- true
     echo 'disabled # Patroni starts this server.' >{{ postgres_configuration }}/start.conf

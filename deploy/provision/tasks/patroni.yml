@@ -1,5 +1,5 @@
-# Three servers under Patroni. A new installation and a migration take the same path: Patroni adopts one existing server,
-# and the others follow it.
+# Three servers under Patroni. A new installation and hosts that were set up by hand take the same path: Patroni adopts one
+# existing server, and the others follow it.
 
 # The internal network's authority also certifies Redis and the second site, which must have no say in elections.
 - name: Make the certificates of Patroni and etcd

@@ -7,11 +7,11 @@
     - name: Make pgBackRest's configuration and certificates
       command:
         argv: "{{ [deploy ~ '/pgbackrest/configure', secrets ~ '/pgbackrest', secrets ~ '/backups/backup.key',
-          backup_folder, postgres.data, operator] + database_hosts }}"
+          backup_folder, postgres.data, operator] + nodes }}"
       environment: {WAL_QUEUE_MAX: "{{ wal_queue_max }}"}
       delegate_to: localhost
       become: false
-      when: address == database_hosts[0]
+      when: address == nodes[0]
       register: configured
       changed_when: configured.stdout != ''
 

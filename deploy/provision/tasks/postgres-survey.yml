@@ -8,34 +8,32 @@
   vars:
     all_present: "{{ groups.members | length == nodes | length }}"
   loop:
-    - check: setting
-      holds: "{{ postgres_failover in ['automatic', 'manual'] }}"
-      problem: postgres_failover must be automatic or manual
-    - check: mode
-      holds: "{{ uses_patroni or 'patroni' not in postgres_roles }}"
-      problem: Patroni already controls PostgreSQL. Remove postgres_failover from exchange.yml
+    - check: Patroni
+      holds: "{{ set_up_by_hand or postgres_roles | difference(['patroni', 'empty']) == [] }}"
+      problem: >-
+        A host has a PostgreSQL that Patroni does not control, so nothing was changed. If it is this exchange's, migrate it
+        with version 0.6.0: see 'exchange manual postgres-failover#two-servers'. Otherwise move its data folder away
     - check: one primary
       holds: "{{ postgres_roles | select('eq', 'primary') | length < 2 }}"
-      problem: Both servers are primaries. On the one that was replaced, run 'exchange-postgres discard'
+      problem: Both servers are primaries. Make the one that was replaced a standby again
     - check: no other database
       holds: "{{ 'primary' not in postgres_roles or 'patroni' not in postgres_roles }}"
       problem: A host has a database that Patroni does not control. Move its data folder away, or use an empty host
     - check: a primary
       holds: "{{ 'standby' not in postgres_roles or 'primary' in postgres_roles or 'patroni' in postgres_roles }}"
-      problem: PostgreSQL has no primary. If it is lost for good, run 'exchange-postgres promote' on the standby
+      problem: PostgreSQL has no primary. If it is lost for good, promote the standby
     - check: all hosts
-      holds: "{{ all_present or not uses_patroni or 'patroni' in postgres_roles }}"
+      holds: "{{ all_present or 'patroni' in postgres_roles }}"
       problem: Setting up Patroni needs all three hosts
 
-- include_tasks: database-versions.yml
-  when: uses_patroni
+- import_tasks: database-versions.yml
 
 # Under Patroni, commits would wait until a whole copy had been made.
-- name: Refuse to migrate without a synchronous standby; first run provision without postgres_failover
+- name: Refuse to migrate without a synchronous standby
   command: >-
     runuser -u postgres -- psql --no-psqlrc --no-align --tuples-only
     --command "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'"
-  when: uses_patroni and postgres.role == 'primary'
+  when: postgres.role == 'primary'
   register: synchronous
   changed_when: false
   failed_when: synchronous.stdout != '1'

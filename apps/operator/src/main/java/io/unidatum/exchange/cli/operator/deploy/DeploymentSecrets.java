@@ -38,23 +38,11 @@ final class DeploymentSecrets {
             Path.of("node", "node.key"),
             Path.of("accounts", "accounts.key"));
 
-    /** The password of PostgreSQL's superuser, which no process of the exchange needs. */
-    private static final Password SUPERUSER =
-            new Password("POSTGRES_PASSWORD", "postgres.password", List.of("postgres"));
-
-    /** The superuser password of a database that was created without separate roles. All processes share it. */
-    private static final Password SHARED_SUPERUSER = new Password(
-            "POSTGRES_PASSWORD",
-            "postgres.password",
-            List.of("postgres", "gateway", "ledger", "accounts", "operator", "backups"));
-
-    private static final List<Password> POSTGRES_ROLES = List.of(
-            SUPERUSER,
+    private static final List<Password> PASSWORDS = List.of(
+            new Password("POSTGRES_PASSWORD", "postgres.password", List.of("postgres")),
             new Password(
                     "", "postgres-owner.password", List.of("postgres", "ledger", "accounts", "operator", "backups")),
-            new Password("", "postgres-gateway.password", List.of("postgres", "gateway")));
-
-    private static final List<Password> PASSWORDS = List.of(
+            new Password("", "postgres-gateway.password", List.of("postgres", "gateway")),
             new Password("", "replication.password", List.of("postgres")),
             new Password("REDIS_PASSWORD", "redis.password", List.of("redis", "gateway", "market-data", "operator")),
             new Password("DECOIN_GATE_SECRET", "decoin-gate.secret", List.of("gate", "ledger")),
@@ -96,12 +84,7 @@ final class DeploymentSecrets {
     /**
      * A password that several processes share. The first folder's file is authoritative and is copied to the others.
      */
-    private record Password(String setting, String file, List<String> folders) {
-        boolean isIn(final Path root) {
-            return folders.stream()
-                    .anyMatch(folder -> Files.exists(root.resolve(folder).resolve(file)));
-        }
-    }
+    private record Password(String setting, String file, List<String> folders) {}
 
     /**
      * Creates the missing secrets. The operator key, the custody seed and the backup key are never regenerated: the
@@ -110,9 +93,10 @@ final class DeploymentSecrets {
      *
      * @return the names of the files created, relative to the folder.
      * @throws UserError if a file cannot be written, a stored password differs from the settings, the custody seed or
-     *     the backup key is lost, or test accounts are enabled on a production exchange.
+     *     the backup key is lost, the database has no roles, or test accounts are enabled on a production exchange.
      */
     List<String> make() {
+        requireDatabaseRoles();
         requireBackupKeyNotLost();
         if (source.find("ENABLE_TEST_ACCOUNTS").filter("true"::equalsIgnoreCase).isPresent()) {
             markAsDevelopment();
@@ -120,7 +104,6 @@ final class DeploymentSecrets {
         final List<String> made = new ArrayList<>();
         // Create the seed first, because existing keys are taken as proof that a seed existed.
         makeSeed(made);
-        inheritBackupKey(made);
         makePassword(BACKUP_KEY, made);
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
@@ -140,28 +123,17 @@ final class DeploymentSecrets {
         }
     }
 
-    /**
-     * Uses an older deployment's backup password as its key, because the operator already keeps that offline. The
-     * password gains little by this: it opens the off-site copy, which contains the key.
-     */
-    private void inheritBackupKey(final List<String> made) {
-        final Path key = root.resolve("backups/backup.key");
-        if (Files.exists(key)) {
-            return;
+    /** The database of such a deployment lacks the roles, so that no process could log in with a new password. */
+    private void requireDatabaseRoles() {
+        if (Files.exists(root.resolve("ledger/postgres.password"))
+                && !Files.exists(root.resolve("postgres/postgres-owner.password"))) {
+            throw new UserError("all processes share the password of PostgreSQL's superuser, so nothing was changed: "
+                    + "give them roles, as 'exchange manual containers#a-database-without-roles' says");
         }
-        SecretFile.read(key.resolveSibling("backup.password"), "backup.password")
-                .filter(password -> !isWeak(password))
-                .ifPresent(password -> {
-                    SecretFile.write(key, "backup.key", password + "\n");
-                    made.add("backup.key");
-                });
     }
 
     private List<Password> passwords() {
-        final boolean hasRoles =
-                !SHARED_SUPERUSER.isIn(root) || POSTGRES_ROLES.stream().skip(1).anyMatch(role -> role.isIn(root));
-        final List<Password> passwords = new ArrayList<>(hasRoles ? POSTGRES_ROLES : List.of(SHARED_SUPERUSER));
-        passwords.addAll(PASSWORDS);
+        final List<Password> passwords = new ArrayList<>(PASSWORDS);
         if (source.find("WEBHOOKS_GATEWAY_URL").isPresent()) {
             passwords.add(WEBHOOKS);
         }
@@ -199,8 +171,10 @@ final class DeploymentSecrets {
      * Checks that the secrets are fit for production.
      *
      * @return one line per problem, such as a missing file or a weak password; no secret is included.
+     * @throws UserError if the database has no roles.
      */
     List<String> problems() {
+        requireDatabaseRoles();
         final List<String> problems = new ArrayList<>();
         if (Files.exists(root.resolve(DEVELOPMENT))) {
             problems.add("this was a development exchange, with accounts that anybody can use: start a new one");

@@ -75,47 +75,19 @@ class SecretsCommandTest {
     }
 
     @Test
-    void shouldLetAnOlderDeploymentsOfflinePasswordOpenItsNewBackups() throws IOException {
-        final Path key = folder.resolve("backups/backup.key");
-        final Path password = folder.resolve("backups/backup.password");
+    void shouldRefuseADeploymentWithOnePasswordForPostgresUntilItsCopiesAreRemoved() throws IOException {
         secrets(Map.of()).make();
-        final String offline = Files.readString(password);
-        Files.delete(key);
+        final Path owner = folder.resolve("postgres/postgres-owner.password");
+        Files.delete(owner);
+        final Path shared =
+                Files.copy(folder.resolve("postgres/postgres.password"), folder.resolve("ledger/postgres.password"));
 
-        assertThat(secrets(Map.of()).make()).containsExactly("backup.key");
-        assertThat(key).hasContent(offline);
+        assertThatThrownBy(secrets(Map.of())::make).hasMessageContaining("containers#a-database-without-roles");
+        assertThatThrownBy(secrets(Map.of())::problems).hasMessageContaining("containers#a-database-without-roles");
+        assertThat(owner).doesNotExist();
 
-        Files.delete(password);
-        secrets(Map.of()).make();
-        assertThat(secrets(Map.of()).make()).isEmpty();
-        assertThat(key).as("after a change of the password").hasContent(offline);
-    }
-
-    @Test
-    void shouldNotUseAWeakPasswordAsTheKeyOfBackups() throws IOException {
-        final Path backups = Files.createDirectory(folder.resolve("backups"));
-        Files.writeString(backups.resolve("backup.password"), "changeme\n");
-
-        secrets(Map.of()).make();
-
-        assertThat(backups.resolve("backup.key")).content().doesNotContain("changeme");
-    }
-
-    /** The database of an older deployment has a single role for all processes. */
-    @Test
-    void shouldLeaveAnOlderDeploymentItsOnePasswordForPostgres() throws IOException {
-        secrets(Map.of()).make();
-        for (final String copy : List.of("postgres", "ledger", "accounts", "operator", "gateway", "backups")) {
-            Files.deleteIfExists(folder.resolve(copy).resolve("postgres-owner.password"));
-            Files.deleteIfExists(folder.resolve(copy).resolve("postgres-gateway.password"));
-        }
-        final Path password = folder.resolve("postgres/postgres.password");
-        Files.copy(password, folder.resolve("ledger/postgres.password"));
-        Files.delete(password);
-
-        assertThat(secrets(Map.of()).make()).containsExactly("postgres.password");
-        assertThat(folder.resolve("gateway/postgres.password")).hasSameTextualContentAs(password);
-        assertThat(folder.resolve("postgres/postgres-owner.password")).doesNotExist();
+        Files.delete(shared);
+        assertThat(secrets(Map.of()).make()).containsExactly("postgres-owner.password");
         assertThat(secrets(Map.of()).problems()).isEmpty();
     }
 
