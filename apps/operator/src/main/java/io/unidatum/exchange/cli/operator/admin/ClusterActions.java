@@ -167,7 +167,8 @@ final class ClusterActions {
             name = "encoding-version",
             description = {
                 "Switches on the features of a new encoding version, after every process has been upgraded.",
-                "All nodes must answer and know the version. So must every running gateway, ledger adapter and market data publisher.",
+                "All nodes must answer and know the version. So must every running gateway, ledger adapter and "
+                        + "market data publisher.",
                 "There is no way back. New exchanges have version " + Bootstrap.ENCODING_VERSION + "."
             })
     static final class EncodingVersion extends AdminAction implements UsesRunningSettings {

@@ -19,7 +19,7 @@ public record Declaration(
         this(role, approval, fate, words, null, false);
     }
 
-    /** Declares an action that the operators' page does not offer, such as a search that the page has in its own form. */
+    /** Declares an action that the operators' page does not offer. */
     static Declaration commandLineOnly(final Fate fate) {
         return new Declaration(null, null, fate, null);
     }
