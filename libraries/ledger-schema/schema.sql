@@ -550,6 +550,19 @@ BEGIN
   RAISE EXCEPTION '% is append-only: % refused', TG_TABLE_NAME, TG_OP USING ERRCODE = 'restrict_violation';
 END $function$;
 
+CREATE OR REPLACE FUNCTION public.refuse_older_archiver()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+BEGIN
+  IF EXISTS (SELECT FROM merged_partitions WHERE to_time > OLD.from_time AND to_time <= OLD.to_time) THEN
+    RAISE EXCEPTION 'the partitions of this period are merged, and this build cannot restore them: upgrade it';
+  END IF;
+  RETURN NEW;
+END $function$;
+COMMENT ON FUNCTION refuse_older_archiver() IS 'Keeps a period archived while any of its partitions is merged';
+
 CREATE OR REPLACE FUNCTION public.replaced_tables()
  RETURNS TABLE(relation regclass, compact_view regclass)
  LANGUAGE sql
@@ -936,6 +949,7 @@ CREATE TABLE archive_periods (
   CHECK (state = ANY (ARRAY['exporting'::text, 'exported'::text, 'archived'::text, 'restoring'::text, 'restored'::text])),
   UNIQUE (to_time)
 );
+CREATE TRIGGER refuse_older_archiver BEFORE UPDATE OF state ON archive_periods FOR EACH ROW WHEN (new.state <> 'archived'::text) EXECUTE FUNCTION refuse_older_archiver();
 COMMENT ON TABLE archive_periods IS 'Consecutive periods whose partitions are written to files';
 COMMENT ON COLUMN archive_periods.folder IS 'The name of its folder in HISTORY_ARCHIVE_DIR';
 COMMENT ON COLUMN archive_periods.state IS 'Rows are missing from the database while it is archived or restoring';
