@@ -1,6 +1,5 @@
 package io.unidatum.exchange.cli.operator.admin;
 
-import io.unidatum.exchange.cli.operator.settlement.LastIds;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.protocol.Capacity;
@@ -8,7 +7,6 @@ import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.Side;
-import io.unidatum.exchange.sbe.order.CreateInstrumentEncoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalEncoder;
 
@@ -18,31 +16,6 @@ final class AdminRequests {
 
     static AdminRequest createAsset(final int assetId, final String name) {
         return commands -> commands.createAsset().assetId(assetId).name(name);
-    }
-
-    static AdminRequest createInstrument(final InstrumentDefinition terms) {
-        return commands -> putDefinition(commands.createInstrument(), terms);
-    }
-
-    static AdminRequest createInstrument(
-            final InstrumentDefinition terms, final long minNotional, final Opening opening) {
-        return commands -> putDefinition(commands.createInstrumentWithListing(), terms)
-                .minNotional(minNotional)
-                .listing(opening.listing())
-                .openTime(opening.time())
-                .openingAuctionNs(opening.auctionNs());
-    }
-
-    private static CreateInstrumentEncoder putDefinition(
-            final CreateInstrumentEncoder command, final InstrumentDefinition terms) {
-        return command.instrumentId(terms.instrumentId())
-                .symbol(terms.symbol())
-                .baseAsset(terms.baseAsset())
-                .quoteAsset(terms.quoteAsset())
-                .tickSize(terms.tickSize())
-                .lotSize(terms.lotSize())
-                .maxOrderQuantity(terms.maxOrderQuantity())
-                .protectionBand(terms.protectionBand());
     }
 
     static AdminRequest createAccount(final long account, final int feeTier) {
@@ -97,13 +70,6 @@ final class AdminRequests {
                 .firmMassCancel()
                 .instrumentId(instrumentId)
                 .side(side);
-    }
-
-    static AdminRequest raiseIds(final LastIds last) {
-        return commands -> commands.raiseIds()
-                .lastOrderId(last.order())
-                .lastTradeId(last.trade())
-                .lastWithdrawalId(last.withdrawal());
     }
 
     /** Builds a command that changes the capacity limits. A value of 0 leaves that limit unchanged. */

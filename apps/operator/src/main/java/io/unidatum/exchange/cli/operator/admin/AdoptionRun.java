@@ -77,13 +77,21 @@ final class AdoptionRun {
         return isDebited && areIdsRaised && areNetworksDone;
     }
 
+    /** Builds the command after which the nodes assign only higher ids. */
+    static AdminRequest raising(final LastIds last) {
+        return commands -> commands.raiseIds()
+                .lastOrderId(last.order())
+                .lastTradeId(last.trade())
+                .lastWithdrawalId(last.withdrawal());
+    }
+
     /** Raises the id counters, because restored nodes have no record of ids assigned after the backup. */
     private boolean raiseIds(final LastIds last) {
         if (last.equals(LastIds.NONE)) {
             return true;
         }
         try {
-            AdminAction.apply(client, AdminRequests.raiseIds(last));
+            AdminAction.apply(client, raising(last));
             return true;
         } catch (final UserError ex) {
             out.println("New orders, trades and withdrawals may reuse lost ids: " + ex.getMessage() + ". Adopt again");

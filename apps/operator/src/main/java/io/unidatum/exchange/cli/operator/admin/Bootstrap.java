@@ -214,7 +214,7 @@ public final class Bootstrap {
 
     private static List<AdminRequest> instruments() {
         return StandardExchange.instruments().stream()
-                .map(AdminRequests::createInstrument)
+                .map(InstrumentDefinition::request)
                 .toList();
     }
 

@@ -154,7 +154,7 @@ final class CreateInstrumentAction extends AdminAction {
                 terms.lot(),
                 terms.maxQuantity(),
                 protectionBand);
-        return AdminRequests.createInstrument(definition, terms.minNotional(), opening);
+        return definition.request(terms.minNotional(), opening);
     }
 
     private void compareWith(

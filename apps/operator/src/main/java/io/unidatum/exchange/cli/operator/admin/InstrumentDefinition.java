@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.sbe.order.CreateInstrumentEncoder;
 
 /**
  * The definition of an instrument.
@@ -38,5 +39,29 @@ record InstrumentDefinition(
                 Decimal8.parse(lotSize),
                 Decimal8.parse(maxOrderQuantity),
                 protectionBand);
+    }
+
+    /** Builds the command that creates the instrument, and opens it at once. */
+    AdminRequest request() {
+        return commands -> put(commands.createInstrument());
+    }
+
+    AdminRequest request(final long minNotional, final Opening opening) {
+        return commands -> put(commands.createInstrumentWithListing())
+                .minNotional(minNotional)
+                .listing(opening.listing())
+                .openTime(opening.time())
+                .openingAuctionNs(opening.auctionNs());
+    }
+
+    private CreateInstrumentEncoder put(final CreateInstrumentEncoder command) {
+        return command.instrumentId(instrumentId)
+                .symbol(symbol)
+                .baseAsset(baseAsset)
+                .quoteAsset(quoteAsset)
+                .tickSize(tickSize)
+                .lotSize(lotSize)
+                .maxOrderQuantity(maxOrderQuantity)
+                .protectionBand(protectionBand);
     }
 }

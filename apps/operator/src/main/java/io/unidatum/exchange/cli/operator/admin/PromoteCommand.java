@@ -210,8 +210,7 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
             final DataUpgrade upgrade = new DataUpgrade(client, cluster.members(), this::report);
             AdminAction.apply(
                     client,
-                    AdminRequests.raiseIds(
-                            new PreviousLedger(database).lastIds().plus(ID_GAP)));
+                    AdoptionRun.raising(new PreviousLedger(database).lastIds().plus(ID_GAP)));
             new Replica(database).promote(takeOver.sequence());
             report("PostgreSQL is promoted.");
             if (upgrade.stage() == DataUpgrade.Stage.OLD) {

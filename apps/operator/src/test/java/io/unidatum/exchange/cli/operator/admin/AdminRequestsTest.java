@@ -38,7 +38,8 @@ class AdminRequestsTest {
 
     @Test
     void shouldEncodeAnInstrument() {
-        AdminRequests.createInstrument(InstrumentDefinition.of(1, "DEC/USD", 1, 2, "0.0001", "0.0001", "10", 100_000))
+        InstrumentDefinition.of(1, "DEC/USD", 1, 2, "0.0001", "0.0001", "10", 100_000)
+                .request()
                 .encode(buffer, 1, 2, 3);
 
         final CreateInstrumentDecoder command = new CreateInstrumentDecoder().wrapAndApplyHeader(buffer, 0, header);
