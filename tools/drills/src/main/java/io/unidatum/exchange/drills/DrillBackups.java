@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Takes and restores the backups of the restore drill. It uses pgBackRest as in production if that is installed, and
@@ -116,7 +117,7 @@ final class DrillBackups implements AutoCloseable {
             return;
         }
         postgres.stop();
-        DatabaseBackup.delete(postgres.dataFolder());
+        PathUtils.deleteDirectory(postgres.dataFolder());
         exchange.run(
                 0,
                 "restore",

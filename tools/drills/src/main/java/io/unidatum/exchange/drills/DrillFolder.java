@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * The state folder of one drill run. It is created under {@code FOLDER} and kept if that is set; otherwise it is
@@ -29,16 +28,7 @@ record DrillFolder(Path path, boolean temporary) implements AutoCloseable {
     @Override
     public void close() throws IOException {
         if (temporary) {
-            erase(path);
-        }
-    }
-
-    /** Deletes a folder and its contents, without following links. */
-    static void erase(final Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+            PathUtils.deleteDirectory(path);
         }
     }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.file.PathUtils;
 
 /** Runs short forms of the drills that a release must pass, one after the other, and prints one table. */
 final class ReleaseDrill {
@@ -99,7 +100,7 @@ final class ReleaseDrill {
     private static void erase(final Path data, final DrillConsole console) {
         try {
             if (Files.exists(data)) {
-                DrillFolder.erase(data);
+                PathUtils.deleteDirectory(data);
             }
         } catch (final IOException | UncheckedIOException ex) {
             console.line(data + " could not be erased: " + ex);

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.exchange.DatabaseBackup;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Kill;
@@ -22,6 +21,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Simulates the loss of all nodes and their data, and follows the recovery in docs/operators/backup.md: the nodes are
@@ -73,7 +73,7 @@ final class TotalLoss {
             funds.stop();
             nodes.begin();
             for (final String node : RunningExchange.NODES) {
-                DatabaseBackup.delete(exchange.dataFolder().resolve(node));
+                PathUtils.deleteDirectory(exchange.dataFolder().resolve(node));
             }
             console.line(nodes.description() + ", " + load.counts().inFlight() + " requests in flight");
             load.stop();

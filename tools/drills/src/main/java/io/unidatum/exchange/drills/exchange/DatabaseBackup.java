@@ -11,8 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
  * An online base backup of the embedded PostgreSQL server: its data files and the matching write-ahead log, taken with
@@ -49,15 +47,6 @@ public final class DatabaseBackup {
         final Path data = exchange.dataFolder().resolve("postgres");
         Files.move(data, data.resolveSibling("postgres-before-restore"));
         Files.move(folder, data);
-    }
-
-    /** Deletes a folder recursively. */
-    public static void delete(final Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     /** Copies a folder. Files that disappear during the copy are skipped, because WAL replay covers them. */

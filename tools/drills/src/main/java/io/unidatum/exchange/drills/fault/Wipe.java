@@ -3,11 +3,9 @@ package io.unidatum.exchange.drills.fault;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Kills a node and deletes its data folder, so that it restarts as if on a new machine. */
 public final class Wipe extends Kill {
@@ -26,10 +24,8 @@ public final class Wipe extends Kill {
     @Override
     public void begin() {
         super.begin();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            PathUtils.deleteDirectory(folder);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
