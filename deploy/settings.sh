@@ -38,13 +38,32 @@ export_settings() {
         variable=setting_value_$name
         export "$name=${!variable}"
     done
-    check_paths "$setting_names"
+    _check_beginnings "$setting_names"
     export EXCHANGE_HOST_FILES=${EXCHANGE_HOST_FILES:+$EXCHANGE_HOST_FILES:}$1
 }
 
-# check_paths NAMES: exits if one of these settings is a path that begins with ~ or a quotation mark, as the exchange's
-# PathText does. The environment overrides the file.
+# check_paths NAMES: exits if a path in the settings would name another place than was meant.
 check_paths() {
+    _check_beginnings "$1"
+    _check_syntax DATA_DIR
+    _check_syntax OWN_COMPOSE_FILES
+}
+
+# _check_syntax NAME: exits if 0.6.0 read another path from the file, and that path exists. See the exchange's SyntaxCheck.
+_check_syntax() {
+    local text=setting_text_$1 value=setting_value_$1 line=setting_line_$1 old
+    local form="^[[:blank:]]*(\"([^\"]*)\"|'[^']*'|[^#]*[^#[:blank:]])"
+    [[ -z ${!1:-}${SETTINGS_SYNTAX:-}${setting_value_SETTINGS_SYNTAX:-} && ${!text:-} =~ $form ]] || return 0
+    old=${BASH_REMATCH[2]:-${BASH_REMATCH[1]}}
+    [[ $old != "${!value}" && -e ${old%%:*} && ! -e ${!value}/.settings-syntax ]] || return 0
+    echo "exchange: line ${!line} of the settings: version 0.6.0 read $1 as $old, which exists." \
+        "Rewrite the line: see 'exchange manual configuration#migrating-a-file'" >&2
+    exit 1
+}
+
+# _check_beginnings NAMES: exits if one of these settings is a path that begins with ~ or a quotation mark, as the
+# exchange's PathText does. The environment overrides the file.
+_check_beginnings() {
     local LC_ALL=C name variable
     local path='^(.*_(FILE|FILES|DIR|FOLDER)|ANVIL|PROCESS_WRAPPER|BACKUP_REPOSITORY)$'
     local misread=$'^([~"]|\xc2[\xab\xbb]|\xe2\x80[\x98-\x9f\xb9\xba])'

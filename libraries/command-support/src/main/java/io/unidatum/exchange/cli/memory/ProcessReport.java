@@ -46,7 +46,7 @@ public record ProcessReport(String name, String endpoint, NodeHealth health, Hea
                 .map(health -> CapacityFacts.fromHealth(health.trading().capacity()));
     }
 
-    /** Returns whether the process reported its heap model. Unreachable processes and older builds report none. */
+    /** Returns whether the process reported its heap model. An unreachable process reports none. */
     public boolean isHeapKnown() {
         return heap != null && heap.model() != null;
     }

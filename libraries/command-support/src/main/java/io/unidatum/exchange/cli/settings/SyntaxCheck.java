@@ -6,7 +6,6 @@ import io.unidatum.exchange.cli.envfile.SystemdSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Finds the lines to which 0.6.0 gave another value unless SETTINGS_SYNTAX was set. Database passwords, API key secrets
@@ -25,7 +24,8 @@ final class SyntaxCheck {
             + SETTING + "=" + COMPOSE + ". In an existing one, first rewrite the line:"
             + " see 'exchange manual configuration#migrating-a-file'";
 
-    private static final Pattern MAY_HAVE_HASH = Pattern.compile("BRAND_NAME|BRAND_LINKS|.*_COLOUR");
+    private static final String BEFORE_COMMENT = "(?s)^('[^']*+'|\"[^\"]*+\"|[^#]*+)\\s*+(#.*)?\\z";
+    private static final String IN_DOUBLE_QUOTES = "(?s)^\"(.*)\"\\z";
 
     private final Path dataDir;
 
@@ -40,10 +40,10 @@ final class SyntaxCheck {
 
     /** In the settings file, any unquoted # began a comment, and only double quotes were removed. */
     boolean changesInSettingsFile(final Assignment assignment) {
-        return changes(assignment, assignment.written().map(text -> text.replaceFirst(
-                        "(?s)^('[^']*+'|\"[^\"]*+\"|[^#]*+)\\s*+#.*", "$1")
-                .trim()
-                .replaceFirst("(?s)^\"(.*)\"\\z", "$1")));
+        final Optional<String> old = assignment
+                .written()
+                .map(text -> text.replaceFirst(BEFORE_COMMENT, "$1").trim().replaceFirst(IN_DOUBLE_QUOTES, "$1"));
+        return changes(assignment, old);
     }
 
     private boolean changes(final Assignment assignment, final Optional<String> old) {
@@ -64,6 +64,8 @@ final class SyntaxCheck {
             // A vault stores other files beside the one that is named, so a folder with a quote counts by itself.
             return !Files.notExists(old.startsWith("'") && old.contains("/") ? file.getParent() : file);
         }
-        return !MAY_HAVE_HASH.matcher(name).matches() && assignment.value().startsWith(old + "#");
+        final boolean mayHaveHash =
+                name.equals("BRAND_NAME") || name.equals("BRAND_LINKS") || name.endsWith("_COLOUR") && old.isEmpty();
+        return !mayHaveHash && assignment.value().startsWith(old + "#");
     }
 }

@@ -54,13 +54,13 @@ class ShellSyntaxTest {
     }
 
     @Test
-    void shouldFindAMisreadDataFolderUntilTheFileIsMigrated() throws Exception {
+    void shouldRefuseAMisreadDataFolderUntilTheFileIsMigrated() throws Exception {
         final List<String> args = List.of(DEPLOY + "/exchange", "setting", "DATA_DIR", "");
         Files.writeString(folder.resolve("settings"), "DATA_DIR=data#2\n");
         assertThat(bash(args)).isEqualTo("data#2\n");
 
         Files.createDirectory(folder.resolve("data"));
-        assertThat(bash(args)).contains("warning: DATA_DIR").endsWith("\ndata\n");
+        assertThat(bash(args, 1)).contains("line 1", "read DATA_DIR as data,", "#migrating-a-file");
 
         Files.writeString(folder.resolve("settings"), "DATA_DIR=data#2\nSETTINGS_SYNTAX=compose\n");
         assertThat(bash(args)).isEqualTo("data#2\n");

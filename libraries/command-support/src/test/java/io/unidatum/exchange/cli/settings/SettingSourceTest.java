@@ -38,6 +38,7 @@ class SettingSourceTest {
             POSTGRES_PASSWORD | "hush\\\\cd"   | hush\\cd
             API_MASTER_SECRET | hush${NONE:-x} | hushx
             BRAND_NAME        | hush$h         | hush
+            BRAND_ACCENT_COLOUR | hush#1 | hush#1
             MAIL_SENDER       | hush#1@a.test  | hush#1@a.test
             """)
     void shouldRefuseALineThatHadAnotherValueUntilTheSyntaxIsDeclared(
@@ -74,6 +75,7 @@ class SettingSourceTest {
             BACKUP_FOLDER            | '/srv/my backups'    | /srv/my backups
             BACKUP_FOLDER            | ${NONE:-/srv}/b      | /srv/b
             MAIL_SERVER              | 'smtp://a.test'      | smtp://a.test
+            POSTGRES_PASSWORD        | "a#b"                | a#b
             POSTGRES_PASSWORD        | "a#b c" # a note     | a#b c
             POSTGRES_PASSWORD        | it's\\5$ # a note    | it's\\5$
             export POSTGRES_PASSWORD | 'a#b'                | a#b
