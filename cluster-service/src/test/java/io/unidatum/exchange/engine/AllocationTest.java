@@ -54,7 +54,7 @@ class AllocationTest {
 
     @Test
     void shouldAnswerForBalancesWithoutAllocating() {
-        final EngineFixture rich = EngineFixture.openedWithEverything();
+        final EngineFixture rich = EngineFixture.opened();
         for (int i = 0; i < ACCOUNTS; i++) {
             rich.fund(1000 + i, "1", "1");
         }

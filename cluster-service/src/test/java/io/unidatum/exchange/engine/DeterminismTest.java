@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.fixture.Histories;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.RandomStep;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
@@ -33,16 +34,13 @@ class DeterminismTest {
     void shouldGoOnFromAnOlderSnapshotAndSwitchNewerVersionsOnLater() {
         Property.tries(20).check(inputs -> {
             final List<RandomStep> before = inputs.draw("before", histories());
-            final List<RandomStep> between = inputs.draw("between", histories());
             final List<RandomStep> after = inputs.draw("after", histories());
             final int cut = inputs.draw("cut", integers(0, 1000));
 
-            final ModelledExchange original = new ModelledExchange(1);
+            final ModelledExchange original = new ModelledExchange(EncodingVersions.MIN_SERVED);
             before.forEach(original::step);
             final int switched = original.log.size();
-            original.switchOn(2);
-            between.forEach(original::step);
-            original.switchOn(3);
+            original.switchOn(EncodingVersions.LAST);
             after.forEach(original::step);
             checkCut(original, cut * switched / original.log.size());
             checkCut(original, cut);

@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.SampleCommands;
+import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
@@ -87,7 +88,7 @@ class ExtremeValuesTest {
     }
 
     private Response sendAndCheck(final PrincipalKey key, final byte[] message, final String context) {
-        if (isQuery(message)) {
+        if (hasNoOutcome(message)) {
             return rejected();
         }
         doWhatIsDue();
@@ -111,9 +112,11 @@ class ExtremeValuesTest {
         }
     }
 
-    /** Mutation can make a query for the time or for balances, which has a different response type. */
-    private static boolean isQuery(final byte[] message) {
-        return message.length >= HEADER && (message[2] == 2 || message[2] == 3) && message[3] == 0;
+    /** Mutation can make a query or a group, which has a different response type. */
+    private static boolean hasNoOutcome(final byte[] message) {
+        return message.length >= HEADER
+                && (message[2] == 2 || message[2] == 3 || message[2] == CommandGroupDecoder.TEMPLATE_ID)
+                && message[3] == 0;
     }
 
     private static Response rejected() {

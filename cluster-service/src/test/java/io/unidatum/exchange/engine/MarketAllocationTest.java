@@ -34,7 +34,7 @@ class MarketAllocationTest {
     private record Sent(PrincipalKey key, DirectBuffer message) {}
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final MarketFixture market = new MarketFixture();
+    private final MarketFixture market = new MarketFixture(3);
     private long now;
 
     @Test

@@ -57,7 +57,7 @@ class ProtectionHistoryTest {
 
             random = new Random(seed);
             history = new ArrayList<>();
-            exchange = EngineFixture.openedWithEverything();
+            exchange = EngineFixture.opened();
             for (int i = 0; i < ACCOUNTS; i++) {
                 exchange.fund(FIRST_ACCOUNT + i, "500", "50000");
                 exchange.deposit(FIRST_ACCOUNT + i, EngineFixture.BTC, "10");

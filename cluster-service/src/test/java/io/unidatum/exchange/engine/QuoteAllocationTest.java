@@ -10,7 +10,6 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.TraderCommands;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
@@ -37,11 +36,10 @@ class QuoteAllocationTest {
     private static final long STEP_NS = 1_000_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldQuoteInBatchesAndCancelWithoutAllocating() {
-        exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS));
         EngineFixture.accept(exchange.operate(c -> c.setVolumeTier(0, EngineFixture.USD, 1)));
         EngineFixture.accept(exchange.operate(c -> c.setMarketFees(DEC_USD, 0, -500, 1_000, true)));
         for (int i = 0; i < ACCOUNTS; i++) {

@@ -19,8 +19,6 @@ import io.unidatum.exchange.testing.property.Generator;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the state machine matches the reference model exactly for random commands. */
 class StateMachineModelTest {
@@ -35,90 +33,12 @@ class StateMachineModelTest {
         Property.tries(77).check(histories(), StateMachineModelTest::compare);
     }
 
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesBeforeVersion2IsSwitchedOn() {
-        Property.tries(20).check(histories(), history -> {
-            final ModelledExchange exchange = new ModelledExchange(1);
-            history.forEach(exchange::step);
-        });
-    }
-
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesBeforeVersion3IsSwitchedOn() {
-        Property.tries(20).check(histories(), history -> {
-            final ModelledExchange exchange = new ModelledExchange(2);
-            history.forEach(exchange::step);
-        });
-    }
-
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesBeforeAndAfterFirmsAreSwitchedOn() {
-        Property.tries(10).check(inputs -> {
-            final List<RandomStep> before = inputs.draw("before", histories());
-            final List<RandomStep> after = inputs.draw("after", histories());
-
-            final ModelledExchange exchange = new ModelledExchange(7);
-            before.forEach(exchange::step);
-            exchange.switchOn(8);
-            after.forEach(exchange::step);
-        });
-    }
-
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesWhenVersionsAreSwitchedOnLater() {
-        Property.tries(10).check(inputs -> {
-            final List<RandomStep> before = inputs.draw("before", histories());
-            final List<RandomStep> between = inputs.draw("between", histories());
-            final List<RandomStep> after = inputs.draw("after", histories());
-
-            final ModelledExchange exchange = new ModelledExchange(1);
-            before.forEach(exchange::step);
-            exchange.switchOn(2);
-            between.forEach(exchange::step);
-            exchange.switchOn(3);
-            after.forEach(exchange::step);
-        });
-    }
-
-    /** A node that has restarted from a snapshot of the earlier version must make the same decisions. */
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesBeforeAndAfterDeadlinesAreSwitchedOn() {
-        Property.tries(10).check(inputs -> {
-            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.GROUPS);
-            inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
-            final EngineUnderTest restored = new EngineUnderTest();
-            restored.restore(exchange.engine.snapshot());
-            final int restoredAt = exchange.log.size();
-            exchange.switchOn(EncodingVersions.DEADLINES);
-            inputs.draw("after", Histories.upTo(100)).forEach(exchange::step);
-            exchange.log.stream().skip(restoredAt).forEach(restored::apply);
-            assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
-        });
-    }
-
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesBeforeAndAfterCutoffsAreSwitchedOn() {
-        Property.tries(20).check(inputs -> {
-            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.DEADLINES);
-            inputs.draw("before", Histories.upTo(200)).forEach(exchange::step);
-            exchange.switchOn(EncodingVersions.CUTOFFS);
-            inputs.draw("after", Histories.upTo(100)).forEach(exchange::step);
-        });
-    }
-
     /** The first account has a sub-account. It is blocked just before the switch, so that it still has its orders. */
-    @ParameterizedTest
-    @ValueSource(ints = {EncodingVersions.LASTING_STOPS, EncodingVersions.CUTOFFS})
+    @Test
     @Slow
-    void shouldDoWhatTheModelDoesBeforeAndAfterSafeguardsAreSwitchedOn(final int oldVersion) {
-        Property.tries(8).check(inputs -> {
-            final ModelledExchange exchange = new ModelledExchange(oldVersion);
+    void shouldDoWhatTheModelDoesBeforeAndAfterSafeguardsAreSwitchedOn() {
+        Property.tries(30).check(inputs -> {
+            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.CUTOFFS);
             inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
             exchange.operate(commands -> {
                 commands.account = StepWriter.FIRST_ACCOUNT;
@@ -130,24 +50,6 @@ class StateMachineModelTest {
         });
     }
 
-    /** A node that has restarted from a snapshot without public ids must arrive at the same ones. */
-    @Test
-    @Slow
-    void shouldDoWhatTheModelDoesWhenPublicIdsAndVisibleAuctionsAreSwitchedOn() {
-        Property.tries(10).check(inputs -> {
-            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.CAPACITY);
-            inputs.draw("before", Histories.upTo(150)).forEach(exchange::step);
-            final EngineUnderTest restored = new EngineUnderTest();
-            restored.restore(exchange.engine.snapshot());
-            final int restoredAt = exchange.log.size();
-            inputs.draw("between", Histories.upTo(30)).forEach(exchange::step);
-            exchange.switchOn(EncodingVersions.GROUPS);
-            inputs.draw("after", Histories.upTo(30)).forEach(exchange::step);
-            exchange.log.stream().skip(restoredAt).forEach(restored::apply);
-            assertThat(restored.machine.stateHash()).isEqualTo(exchange.engine.machine.stateHash());
-        });
-    }
-
     /**
      * Sets the capacity limits close to the current usage, so that they are reached often. An engine that is restored
      * partway through must make the same decisions.
@@ -156,9 +58,8 @@ class StateMachineModelTest {
     @Slow
     void shouldDoWhatTheModelDoesAtItsCapacity() {
         Property.tries(30).check(inputs -> {
-            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.LASTING_STOPS);
+            final ModelledExchange exchange = new ModelledExchange();
             inputs.draw("before", Histories.upTo(40)).forEach(exchange::step);
-            exchange.switchOn(EncodingVersions.CAPACITY);
             final int resources = Resource.values().length;
             final List<Integer> room = inputs.draw("room", integers(0, 11).list(resources, resources));
             exchange.operate(c -> c.setCapacity(Capacity.of(resource -> {

@@ -8,6 +8,10 @@ import io.unidatum.exchange.protocol.EncodingVersions;
  * a version, this build must behave exactly as the builds that lack it. Each rule has its own predicate, even if it
  * shares its version with others. The version from which a whole command exists is part of its route instead.
  *
+ * <p>No process serves below {@link EncodingVersions#MIN_SERVED}. The older rules remain because a node replays the log
+ * that an earlier release has stored, and because every exchange is set up at version 1. {@code PinnedLogTest} guards
+ * them.
+ *
  * <p>{@link ExchangeState} extends this class, so that a check reads only one field.
  */
 public abstract class VersionGates {
@@ -126,11 +130,6 @@ public abstract class VersionGates {
 
     /** Whether an order may ask to persist, or to be kept when its connection ends. */
     public final boolean hasPersistenceFlags() {
-        return encodingVersion >= EncodingVersions.LASTING_STOPS;
-    }
-
-    /** Whether ReplaceOrder cancels one order and places another in one step. */
-    public final boolean hasAtomicReplace() {
         return encodingVersion >= EncodingVersions.LASTING_STOPS;
     }
 

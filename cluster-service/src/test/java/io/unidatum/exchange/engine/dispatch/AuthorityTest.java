@@ -103,10 +103,6 @@ class AuthorityTest {
         final EngineFixture exchange = SampleCommands.exchange();
         final PrincipalKey people = new PrincipalKey(5, 5, 5, 5);
         final long person = ReservedAccounts.FIRST_PERSON;
-        assertThat(exchange.operate(c -> c.setPrincipal(people, Role.ACCOUNTS, true))
-                        .reason())
-                .isEqualTo(RejectReason.UNKNOWN_ENUM_VALUE);
-        accept(exchange.operate(c -> c.setEncodingVersion(5)));
         accept(exchange.operate(c -> c.setPrincipal(people, Role.ACCOUNTS, true)));
 
         for (final SampleCommands sample : SampleCommands.values()) {
@@ -161,15 +157,15 @@ class AuthorityTest {
                 SampleCommands.NEW_BY_AMOUNT,
                 SampleCommands.NEW_OCO,
                 SampleCommands.AMEND_STOP,
-                SampleCommands.CANCEL,
                 SampleCommands.AMEND,
                 SampleCommands.MASS_QUOTE,
-                SampleCommands.BATCH,
                 SampleCommands.SET_CONNECTION,
                 SampleCommands.SET_DEAD_MAN_TIMER,
                 SampleCommands.REQUEST_WITHDRAWAL);
         final Set<SampleCommands> chain = EnumSet.of(SampleCommands.DEPOSIT, SampleCommands.END_WITHDRAWAL);
-        if (sample == SampleCommands.MASS_CANCEL || sample == SampleCommands.KILL_SWITCH) {
+        final Set<SampleCommands> cancels = EnumSet.of(
+                SampleCommands.CANCEL, SampleCommands.BATCH, SampleCommands.MASS_CANCEL, SampleCommands.KILL_SWITCH);
+        if (cancels.contains(sample)) {
             return key == GATEWAY || key == OPERATOR;
         }
         if (sample == SampleCommands.ACKNOWLEDGE_JOURNAL) {

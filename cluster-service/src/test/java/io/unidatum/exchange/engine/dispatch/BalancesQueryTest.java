@@ -23,7 +23,7 @@ class BalancesQueryTest {
 
     private record Page(List<Entry> entries, long next, long lastSequence) {}
 
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
     void shouldGiveAllBalancesOfAnAccountThatHoldsEveryAsset() {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class BatchTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
     private int remembered;
 
     @BeforeEach
@@ -74,7 +74,7 @@ class BatchTest {
 
     @Test
     void shouldWriteTheFramesThatTheCommandsAloneWouldWrite() {
-        final EngineFixture alone = EngineFixture.openedWithEverything();
+        final EngineFixture alone = EngineFixture.opened();
         alone.fund(ALICE, "100", "10000");
         alone.fund(BOB, "100", "10000");
         final byte[][] messages = {
@@ -118,7 +118,8 @@ class BatchTest {
         final byte[] order = order(ALICE, SELL, "5", "100");
         exchange.commands.validUntil = exchange.now - SECOND;
         exchange.commands.requestId++;
-        final byte[] late = exchange.commands.cancel(1, "");
+        final byte[] late = exchange.commands.amend(1, "", 0, 1);
+
         assertThat(send(OPERATOR, order, late).stream().map(Response::reason))
                 .containsExactly(RejectReason.NOT_AUTHORISED, RejectReason.NOT_AUTHORISED);
         assertThat(send(GATEWAY, order, late).stream().map(Response::reason))

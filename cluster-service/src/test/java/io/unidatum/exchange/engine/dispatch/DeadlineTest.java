@@ -15,7 +15,6 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -38,7 +37,7 @@ class DeadlineTest {
             c -> c.newOrder(DEC_USD, Side.BUY, OrderType.LIMIT, TimeInForce.GTC, d("100"), d("1"), "");
     private static final Function<Commands, byte[]> MASS_CANCEL = c -> c.massCancel(0, Side.NULL_VAL);
 
-    private EngineFixture exchange = opened(EncodingVersions.DEADLINES);
+    private EngineFixture exchange = opened();
 
     @Test
     void shouldExecuteNothingThatAddsRiskOrUndoesANewerCommandAfterItsDeadline() {
@@ -126,10 +125,10 @@ class DeadlineTest {
     void shouldSpareOnlyNewerOrdersHoweverOftenALateMassCancelIsRepeated() {
         for (final Function<Commands, byte[]> cancel :
                 List.<Function<Commands, byte[]>>of(MASS_CANCEL, c -> c.firmMassCancel(0, Side.NULL_VAL))) {
-            exchange = opened(EncodingVersions.DEADLINES);
+            exchange = opened();
             place("");
             final long late = window(5_000);
-            exchange.pass(2 * MILLI);
+            exchange.pass(36 * SECOND);
             final long newer = place("");
 
             for (int i = 0; i < 2; i++) {
@@ -167,26 +166,13 @@ class DeadlineTest {
         final int remembered = exchange.machine.rememberedRequestCount();
 
         accept(send(0, late, c -> c.cancel(0, "old")));
-        assertThat(send(0, late, c -> c.cancel(0, "reused")).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
+        assertThat(send(0, late, c -> c.cancel(0, "reused")).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
         accept(send(0, late, c -> c.cancel(newer, "")));
         assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
     }
 
     @Test
-    void shouldWithdrawOnlyOlderQuotesLate() {
-        accept(exchange.trade(ALICE, c -> quote(c, bid("90"))));
-        final long late = window(100);
-        exchange.pass(SECOND);
-        accept(exchange.trade(ALICE, c -> quote(c, bid("90"), bid("91"))));
-
-        accept(send(0, late, DeadlineTest::quote));
-
-        assertThat(exchange.machine.openOrderCount()).isOne();
-    }
-
-    @Test
     void shouldEndAllThatWasAcceptedUpToTheCutoff() {
-        exchange = opened(EncodingVersions.CUTOFFS);
         final long late = exchange.now + SECOND;
         exchange.pass(31 * SECOND - MILLI);
         place("older");
@@ -201,7 +187,6 @@ class DeadlineTest {
 
     @Test
     void shouldReportASparedOrderAndExecuteTheRetryThatHasANewTime() {
-        exchange = opened(EncodingVersions.CUTOFFS);
         final long late = window(100);
         exchange.pass(31 * SECOND);
         place("reused");
@@ -218,7 +203,6 @@ class DeadlineTest {
 
     @Test
     void shouldWithdrawAllQuotesIfOneIsOlderThanTheCutoff() {
-        exchange = opened(EncodingVersions.CUTOFFS);
         accept(exchange.trade(ALICE, c -> quote(c, bid("90"))));
         final long late = window(100);
         exchange.pass(31 * SECOND);
@@ -277,19 +261,9 @@ class DeadlineTest {
                 .isEqualTo(RejectReason.EXPIRED_COMMAND);
     }
 
-    @Test
-    void shouldExpireWindowsAndLateCancelsBeforeVersion12() {
-        exchange = opened(EncodingVersions.GROUPS);
-        place("");
-
-        assertThat(send(0, window(5_000), BUY).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
-        assertThat(send(0, exchange.now, MASS_CANCEL).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
-    }
-
-    private static EngineFixture opened(final int encodingVersion) {
+    private static EngineFixture opened() {
         final EngineFixture exchange = EngineFixture.opened();
         exchange.fund(ALICE, "100", "10000");
-        accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
         return exchange;
     }
 

@@ -136,7 +136,6 @@ class IdempotencyTest {
 
     @Test
     void shouldReplayButNeverExecuteAReplayOnlyCommand() {
-        exchange.operate(c -> c.setEncodingVersion(9));
         exchange.journal.take();
         assertThat(exchange.send(GATEWAY, buy(1, "10", ValidUntil.REPLAY_ONLY)).reason())
                 .isEqualTo(RejectReason.EXPIRED_COMMAND);
@@ -191,7 +190,8 @@ class IdempotencyTest {
         exchange.now += 60 * SECOND;
         exchange.machine.onNewTerm(exchange.now);
         exchange.machine.onNewTerm(exchange.now);
-        exchange.now += 25 * SECOND - 1;
+        // A plain request is remembered for twice the time that it had left.
+        exchange.now += 50 * SECOND - EngineFixture.SECOND / 2;
         exchange.send(GATEWAY, new byte[0]);
         final int remembered = exchange.machine.rememberedRequestCount();
         exchange.now += SECOND;

@@ -58,20 +58,7 @@ class NumberedCommandTest {
     void openGateway() {
         exchange.fund(ALICE, "1000", "1000000");
         exchange.fund(BOB, "1000", "1000000");
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.GROUPS)));
         epoch = open(0, WINDOW).orderId();
-    }
-
-    @Test
-    void shouldStayDormantUntilItsEncodingVersion() {
-        final EngineFixture older = EngineFixture.opened();
-        accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
-        final int remembered = older.machine.rememberedRequestCount();
-
-        assertThat(older.trade(0, c -> c.openSender(WINDOW)).reason()).isEqualTo(RejectReason.UNSUPPORTED);
-        assertThat(older.send(GATEWAY, encode(1, 1, GATEWAY_NUMBER, buy())).reason())
-                .isEqualTo(RejectReason.MALFORMED);
-        assertThat(older.machine.rememberedRequestCount()).isEqualTo(remembered);
     }
 
     @Test
@@ -215,7 +202,7 @@ class NumberedCommandTest {
             accept(open(2000 + i, CommandRules.MAX_FIRM_WINDOW));
         }
 
-        assertThat(open(ALICE, 1).reason()).isEqualTo(OVERLOADED);
+        assertThat(open(ALICE, CommandRules.MAX_FIRM_WINDOW).reason()).isEqualTo(OVERLOADED);
         assertThat(reasons(send(1, GATEWAY_NUMBER, buy()))).containsExactly(NONE);
     }
 

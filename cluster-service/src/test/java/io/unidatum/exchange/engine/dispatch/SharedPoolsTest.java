@@ -16,15 +16,12 @@ import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.state.Senders;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandRules;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that some firms cannot take from others what all of them share: the senders and the request store. */
 class SharedPoolsTest {
@@ -33,14 +30,12 @@ class SharedPoolsTest {
     private static final int SHARE = 1_024;
     private static final long IDLE_NS = 31 * SECOND;
 
-    private final MarketFixture market = new MarketFixture();
+    private final MarketFixture market = MarketFixture.newest();
     private final EngineFixture exchange = market.exchange;
     private final Senders senders = exchange.machine.state().senders;
 
-    @ParameterizedTest
-    @ValueSource(ints = {EncodingVersions.GROUPS, EncodingVersions.DEADLINES})
-    void shouldNotCopyOtherFirmsSendersToOpenOrRefuseOne(final int version) {
-        enable(version);
+    @Test
+    void shouldNotCopyOtherFirmsSendersToOpenOrRefuseOne() {
         accept(open(MAKER, MAX_FIRM_WINDOW));
         for (int i = 0; i < 1_000; i++) {
             exchange.fund(FIRST_FIRM + i, "0", "0");
@@ -62,7 +57,6 @@ class SharedPoolsTest {
 
     @Test
     void shouldKeepRoomForOthersWhileSixteenFirmsHoldAllTheSendersThatTheyMay() {
-        enable(EncodingVersions.LAST);
         openForLargeFirms();
 
         assertThat(open(MAKER, 2 * SHARE).reason()).isEqualTo(OVERLOADED);
@@ -77,7 +71,6 @@ class SharedPoolsTest {
 
     @Test
     void shouldNotLetLargeFirmsEvictASenderUntilItIsAbandoned() {
-        enable(EncodingVersions.LAST);
         final long quiet = open(MAKER, SHARE).orderId();
         exchange.pass(IDLE_NS);
 
@@ -90,11 +83,9 @@ class SharedPoolsTest {
         ModelReplay.assertAgrees(exchange);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {EncodingVersions.GROUPS, EncodingVersions.DEADLINES})
+    @Test
     @Slow
-    void shouldEvictAsTheModelDoesWhenThePoolIsFull(final int version) {
-        enable(version);
+    void shouldEvictAsTheModelDoesWhenThePoolIsFull() {
         final int firms = 450;
         for (int i = 0; i < firms; i++) {
             exchange.fund(FIRST_FIRM + i, "0", "0");
@@ -111,7 +102,6 @@ class SharedPoolsTest {
 
     @Test
     void shouldEvictByTheLastUseAndThenByEpoch() {
-        enable(EncodingVersions.GROUPS);
         final long[] epochs = new long[4];
         Arrays.setAll(epochs, i -> open(MAKER, MAX_FIRM_WINDOW / 4).orderId());
         exchange.pass(SECOND);
@@ -129,7 +119,6 @@ class SharedPoolsTest {
     @Test
     @Slow
     void shouldRememberManyRequestsOfOthersWhileOneFirmFloodsTheStoreWithCancels() {
-        enable(EncodingVersions.LAST);
         accept(exchange.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.REQUESTS, 1_280))));
         for (int i = 0; i < 1_700; i++) {
             assertThat(exchange.cancel(MAKER, 1).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
@@ -140,10 +129,6 @@ class SharedPoolsTest {
             accept(market.buy("1", "90"));
         }
         ModelReplay.assertAgrees(exchange);
-    }
-
-    private void enable(final int version) {
-        accept(exchange.operate(c -> c.setEncodingVersion(version)));
     }
 
     private void openForLargeFirms() {

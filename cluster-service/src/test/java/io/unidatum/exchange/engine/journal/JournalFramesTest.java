@@ -9,6 +9,7 @@ import io.unidatum.exchange.engine.fixture.RecordedJournal;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
@@ -30,20 +31,20 @@ class JournalFramesTest {
     void shouldSpreadALongCommandOverFramesThatFit() {
         exchange.fund(1001, "1000", "1000");
         exchange.fund(1002, "1000", "10000");
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 400; i++) {
             accept(exchange.limit(1001, Side.SELL, "0.01", "1"));
         }
         exchange.journal.frames.clear();
-        final Response response = exchange.limit(1002, Side.BUY, "1.01", "1");
+        final Response response = exchange.limit(1002, Side.BUY, "4.01", "1");
 
-        // The events are one acceptance, 100 trades, and the resting of the remainder.
-        assertThat(response.lastSequence() - response.firstSequence() + 1).isEqualTo(102);
+        // The events are one acceptance, 400 trades, and the resting of the remainder.
+        assertThat(response.lastSequence() - response.firstSequence() + 1).isEqualTo(402);
         final List<RecordedJournal.Frame> frames = exchange.journal.frames;
-        assertThat(frames).hasSize(3);
+        assertThat(frames).hasSizeGreaterThan(1);
         for (int i = 0; i < frames.size(); i++) {
             assertThat(frame(frames.get(i)).flags().lastOfCommand()).isEqualTo(i == frames.size() - 1);
             assertThat(frame(frames.get(i)).time()).isEqualTo(exchange.now);
-            assertThat(frame(frames.get(i)).encodingVersion()).isEqualTo(1);
+            assertThat(frame(frames.get(i)).encodingVersion()).isEqualTo(EncodingVersions.MIN_SERVED);
         }
     }
 

@@ -44,8 +44,7 @@ class RecoveredOrdersTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 8, 13})
     void shouldCancelBeforeAnOverdueAuctionEndsWithAReasonThatOlderReadersKnow(final int encodingVersion) {
-        final MarketFixture market = new MarketFixture();
-        accept(market.exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
+        final MarketFixture market = new MarketFixture(encodingVersion);
         accept(market.status(InstrumentStatus.AUCTION, SECOND));
         market.sell("1", "100");
         market.buy("1", "100");

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 class RestoredSequenceTest {
     @Test
     void shouldContinueAboveTheLostEventsEachTimeTheSameStateIsRestored() {
-        long lost = backup(9).limit(1001, Side.SELL, "1", "100").lastSequence();
+        long lost = backup().limit(1001, Side.SELL, "1", "100").lastSequence();
 
         for (int seconds = 1; seconds <= 2; seconds++) {
-            final EngineFixture restored = backup(9);
+            final EngineFixture restored = backup();
             restored.now += seconds * EngineFixture.SECOND;
             restored.machine.onRestored(restored.now);
             restored.machine.onNewTerm(restored.now);
@@ -30,20 +30,8 @@ class RestoredSequenceTest {
         }
     }
 
-    @Test
-    void shouldReplayOlderEncodingsAsBefore() {
-        final EngineFixture exchange = backup(8);
-        final long hash = exchange.machine.stateHash();
-
-        exchange.machine.onRestored(exchange.now + EngineFixture.SECOND);
-
-        assertThat(exchange.machine.stateHash()).isEqualTo(hash);
-        assertThat(exchange.journal.take()).isEmpty();
-    }
-
-    private static EngineFixture backup(final int encodingVersion) {
-        final EngineFixture exchange = EngineFixture.openedWithEverything();
-        EngineFixture.accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
+    private static EngineFixture backup() {
+        final EngineFixture exchange = EngineFixture.opened();
         exchange.fund(1001, "100", "1000");
         exchange.journal.take();
         return exchange;

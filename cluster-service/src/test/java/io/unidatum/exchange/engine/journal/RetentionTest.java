@@ -11,7 +11,6 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.fixture.SampleCommands;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Role;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Tests journal retention, and the behaviour when nodes are short of disk space. */
 class RetentionTest {
     private static final long ALICE = 1001;
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void register() {
@@ -34,19 +33,6 @@ class RetentionTest {
         accept(exchange.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));
         accept(exchange.operate(c -> c.setRetention(0, 2)));
         accept(exchange.operate(c -> c.setConsumer("ledger", true, "books")));
-    }
-
-    @Test
-    void shouldBeUnsupportedBeforeEncodingVersion3() {
-        final EngineFixture old = EngineFixture.opened();
-        for (final SampleCommands sample : SampleCommands.ofVersion2()) {
-            assertThat(old.send(sample.key, sample.account, sample.command).reason())
-                    .as("%s", sample)
-                    .isEqualTo(RejectReason.UNSUPPORTED);
-        }
-        assertThat(old.operate(c -> c.balancesQuery(0)).reason()).isEqualTo(RejectReason.UNSUPPORTED);
-        assertThat(old.machine.rememberedRequestCount())
-                .isEqualTo(old.log.size() - SampleCommands.ofVersion2().size() - 1);
     }
 
     @Test

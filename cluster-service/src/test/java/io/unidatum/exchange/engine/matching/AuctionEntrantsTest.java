@@ -27,12 +27,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that an auction's book shows triggered orders. Order 3, a stop-loss for 5 at 95, waits for liquidity. */
 class AuctionEntrantsTest {
-    private final MarketFixture market = new MarketFixture();
+    private final MarketFixture market = new MarketFixture(EncodingVersions.CAPACITY);
     private final EngineFixture exchange = market.exchange;
 
     @BeforeEach
     void triggerStopLoss() {
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         market.lastPrice("95");
         accept(exchange.trade(MAKER, stop(SELL, "5", "95").flags(OrderFlag.PERSISTENT)));
         market.take();
@@ -115,7 +114,7 @@ class AuctionEntrantsTest {
     }
 
     private List<String> upgrade() {
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.GROUPS)));
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED)));
         return market.take();
     }
 

@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.EventTexts;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SessionIds;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -27,7 +26,7 @@ class ConnectionTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final long GATEWAY_SESSION = 50;
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {
@@ -43,6 +42,8 @@ class ConnectionTest {
     void shouldCancelALostConnectionsOrdersWhenItsGraceIsOver() {
         connect(ALICE, 7, 1, 10);
         order(ALICE, 7, "90");
+        connect(ALICE, 8, 1, 10);
+        connect(BOB, 7, 1, 10);
         order(ALICE, 0, "91");
         order(ALICE, 8, "92");
         order(BOB, 7, "89");
@@ -84,7 +85,6 @@ class ConnectionTest {
 
     @Test
     void shouldKeepASessionWithAnOlderTokenFromTakingAConnectionBack() {
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.DEADLINES)));
         final long stale = SessionIds.of(99, true, 1);
         connect(ALICE, 7, SessionIds.of(100, false, 2), 0);
         order(ALICE, 7, "90");
@@ -146,8 +146,7 @@ class ConnectionTest {
         exchange.machine.onSessionClosed(exchange.now, GATEWAY_SESSION);
         assertThat(EventTexts.take(exchange))
                 .containsExactly(
-                        "by itself: connection 7 of 1001 CLOSED, session 1",
-                        "cancelled 1: 1 at 90, DISCONNECT, held 0",
+                        "by itself: connection 7 of 1001 LOST, session 1, due at 10 s",
                         "by itself: connection 9 of 1001 LOST, session 1, due at 20 s");
         assertThat(exchange.journal.hasCommandEnded()).isTrue();
         exchange.machine.onSessionClosed(exchange.now, GATEWAY_SESSION);
@@ -157,7 +156,6 @@ class ConnectionTest {
 
     @Test
     void shouldGiveAGatewayWhoseSessionEndsTimeToReportLiveConnections() {
-        accept(exchange.operate(c -> c.setEncodingVersion(4)));
         exchange.now = EngineFixture.START + SECOND / 2;
         connect(ALICE, 7, 1, 0);
         connect(ALICE, 8, 1, 5);

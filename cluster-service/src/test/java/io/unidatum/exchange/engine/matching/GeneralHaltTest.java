@@ -21,7 +21,6 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -133,18 +132,6 @@ class GeneralHaltTest {
         market.timer(11);
 
         assertThat(statuses()).containsExactly(AUCTION, HALTED, OPEN, OPEN);
-    }
-
-    @Test
-    void shouldReopenEveryMarketBeforeVersion12() {
-        final MarketFixture old = new MarketFixture();
-        accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.GROUPS)));
-        old.set(HALTED);
-        accept(old.exchange.operate(c -> c.setInstrumentStatus(ALL, HALTED, SECOND, "why")));
-
-        old.timer(2);
-
-        assertThat(old.instrument().status()).isEqualTo(OPEN);
     }
 
     private Response set(final long instrument, final InstrumentStatus status, final int seconds) {

@@ -15,6 +15,7 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.RecordedJournal;
 import io.unidatum.exchange.engine.fixture.Response;
+import io.unidatum.exchange.protocol.FrameEvents;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.TimeInForce;
@@ -78,8 +79,7 @@ class IcebergTest {
         accept(market.exchange.cancel(MAKER, 1));
 
         final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
-        final UnsafeBuffer frame = lastFrame();
-        cancelled.wrapAndApplyHeader(frame, firstEvent(frame), new MessageHeaderDecoder());
+        cancelled.wrapAndApplyHeader(firstEventOfLastFrame(), 0, new MessageHeaderDecoder());
         assertThat(cancelled.cancelledQuantity()).isEqualTo(d("9"));
         assertThat(cancelled.displayedQuantity()).isEqualTo(d("2"));
         assertThat(cancelled.instrumentSequence()).isPositive();
@@ -148,19 +148,18 @@ class IcebergTest {
     }
 
     private OrderAmendedDecoder amended() {
-        final UnsafeBuffer frame = lastFrame();
-        return new OrderAmendedDecoder().wrapAndApplyHeader(frame, firstEvent(frame), new MessageHeaderDecoder());
+        return new OrderAmendedDecoder().wrapAndApplyHeader(firstEventOfLastFrame(), 0, new MessageHeaderDecoder());
     }
 
-    private UnsafeBuffer lastFrame() {
+    private UnsafeBuffer firstEventOfLastFrame() {
         final List<RecordedJournal.Frame> frames = market.exchange.journal.frames;
-        return new UnsafeBuffer(frames.get(frames.size() - 1).bytes());
-    }
-
-    private static int firstEvent(final UnsafeBuffer frame) {
-        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(frame, 0);
-        assertThat(header.templateId()).isEqualTo(JournalFrameDecoder.TEMPLATE_ID);
-        return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        final UnsafeBuffer frame =
+                new UnsafeBuffer(frames.get(frames.size() - 1).bytes());
+        final FrameEvents events = new FrameEvents();
+        events.wrap(
+                new JournalFrameDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()), frame.capacity());
+        assertThat(events.next()).isTrue();
+        return new UnsafeBuffer(events.buffer(), events.offset(), events.length());
     }
 
     private Response send(final long account, final OrderMessage message) {

@@ -229,8 +229,9 @@ class MarketStatusTest {
         market.set(InstrumentStatus.AUCTION);
         market.sell("1", "100");
         market.buy("1", "101");
-        accept(all(InstrumentStatus.HALTED));
+        accept(all(InstrumentStatus.CANCEL_ONLY));
         market.take();
+
         accept(all(InstrumentStatus.OPEN));
         market.assertEvents("status 2 OPEN (all)", "status 3 OPEN (all)");
         accept(market.exchange.cancel(TAKER, 2));
@@ -276,29 +277,10 @@ class MarketStatusTest {
         assertThat(market.exchange.machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);
     }
 
-    @Test
-    void shouldKnowOnlyOpenAndHaltedBeforeVersion2() {
-        final EngineFixture old = EngineFixture.opened();
-        for (final InstrumentStatus status : new InstrumentStatus[] {
-            InstrumentStatus.POST_ONLY, InstrumentStatus.CANCEL_ONLY, InstrumentStatus.AUCTION
-        }) {
-            assertThat(old.operate(c -> c.setInstrumentStatus(1, status, "")).reason())
-                    .isEqualTo(RejectReason.UNSUPPORTED);
-        }
-        assertThat(old.operate(c -> c.setInstrumentStatus(1, InstrumentStatus.HALTED, 1, ""))
-                        .reason())
-                .isEqualTo(RejectReason.UNSUPPORTED);
-        assertThat(old.operate(c -> c.setInstrumentRules(1, 100_000_000, 1, 0, 0, 0, ""))
-                        .reason())
-                .isEqualTo(RejectReason.UNSUPPORTED);
-        accept(old.operate(c -> c.setInstrumentStatus(1, InstrumentStatus.HALTED, "")));
-        accept(old.operate(c -> c.setInstrumentStatus(1, InstrumentStatus.OPEN, "")));
-    }
-
     private static byte[] order(final Commands commands, final long instrument, final Side side) {
         final long one = 100_000_000;
         return commands.newOrder(
-                instrument, side, OrderType.LIMIT, TimeInForce.GTC, instrument == 3 ? 100 : 100 * one, one, "");
+                instrument, side, OrderType.LIMIT, TimeInForce.GTC, instrument == 3 ? 1_000_000 : 100 * one, one, "");
     }
 
     private Response all(final InstrumentStatus status) {

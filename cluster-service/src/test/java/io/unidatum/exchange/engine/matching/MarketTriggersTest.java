@@ -73,7 +73,6 @@ class MarketTriggersTest {
                 "triggered 6 at 98 -> 88.2",
                 "traded 4/6 1 @ 96 SELL fees 0.096/0.192",
                 "triggered 7 at 96 -> 86.4",
-                "cancelled 7 1 PRICE_COLLAR",
                 "status 1 HALTED (price collar) by itself");
     }
 
@@ -97,7 +96,7 @@ class MarketTriggersTest {
     }
 
     @Test
-    void shouldCancelTriggeredOrdersThatWouldTakeWhilePostOnly() {
+    void shouldHoldElectedStopsWhilePostOnly() {
         market.lastPrice("100");
         market.buy("1", "99");
         stop(MAKER, Side.SELL, "1", "98");
@@ -110,9 +109,7 @@ class MarketTriggersTest {
                 "uncrossed 1: 2 @ 97 surplus -1",
                 "auction traded 3/5 1 @ 97 SELL fees 0.097/0.097",
                 "auction traded 5/6 1 @ 97 BUY fees 0.097/0.097",
-                "status 1 POST_ONLY (operator)",
-                "triggered 4 at 98 -> 88.2",
-                "cancelled 4 1 POST_ONLY");
+                "status 1 POST_ONLY (operator)");
     }
 
     @Test

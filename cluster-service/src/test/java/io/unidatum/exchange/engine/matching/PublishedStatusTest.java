@@ -28,14 +28,13 @@ import org.junit.jupiter.api.Test;
 class PublishedStatusTest {
     private static final String CANCELLING = "status 1 CANCEL_ONLY (orders are being cancelled) by itself";
 
-    private final MarketFixture market = new MarketFixture();
+    private final MarketFixture market = new MarketFixture(EncodingVersions.GROUPS);
     private final EngineFixture exchange = market.exchange;
 
     @BeforeEach
     void placeMoreThanASlice() {
         exchange.machine.state().purges.threshold(2);
         exchange.machine.state().purges.sliceSize(2);
-        switchOn(EncodingVersions.GROUPS);
         for (int i = 0; i < 5; i++) {
             accept(exchange.trade(MAKER, limit(SELL, "1", "100").until(market.at(10))));
         }
@@ -44,7 +43,7 @@ class PublishedStatusTest {
 
     @Test
     void shouldBeCancelOnlyDuringAnOperatorsSlicedCancelAndThenAsBefore() {
-        switchOn(EncodingVersions.DEADLINES);
+        upgrade();
         market.set(InstrumentStatus.POST_ONLY);
         market.take();
 
@@ -66,7 +65,7 @@ class PublishedStatusTest {
 
     @Test
     void shouldStayHaltedIfAnOperatorHaltsItMeanwhile() {
-        switchOn(EncodingVersions.DEADLINES);
+        upgrade();
         accept(exchange.operate(c -> c.massCancel(0, Side.NULL_VAL)));
         market.set(InstrumentStatus.HALTED);
         finish();
@@ -76,7 +75,7 @@ class PublishedStatusTest {
 
     @Test
     void shouldBeCancelOnlyWhileTheDisksAreFull() {
-        switchOn(EncodingVersions.DEADLINES);
+        upgrade();
         accept(exchange.operate(c -> c.setPrincipal(EngineFixture.NODE, Role.NODE, true)));
         accept(exchange.operate(c -> c.setRetention(0, 1)));
 
@@ -91,7 +90,7 @@ class PublishedStatusTest {
         accept(exchange.operate(c -> c.massCancel(0, Side.NULL_VAL)));
         assertThat(statusInImage()).isEqualTo(InstrumentStatus.OPEN);
 
-        switchOn(EncodingVersions.DEADLINES);
+        upgrade();
 
         assertThat(statuses()).containsExactly(CANCELLING);
     }
@@ -101,14 +100,14 @@ class PublishedStatusTest {
         market.waitUntil(10);
         assertThat(market.buy("1", "100").reason()).isEqualTo(RejectReason.OVERLOADED);
 
-        switchOn(EncodingVersions.DEADLINES);
+        upgrade();
 
         assertThat(market.buy("1", "100").status()).isEqualTo(OrderStatus.NEW);
         assertThat(statuses()).isEmpty();
     }
 
-    private void switchOn(final int version) {
-        accept(exchange.operate(c -> c.setEncodingVersion(version)));
+    private void upgrade() {
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED)));
     }
 
     private void finish() {

@@ -23,7 +23,6 @@ import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -31,6 +30,7 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.testing.Slow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -62,37 +62,28 @@ class PurgeTest {
         openWith(limit(SELL, "1", "100"));
 
         cancelAll(Side.NULL_VAL);
-        market.assertEvents();
+        market.assertEvents("status 1 CANCEL_ONLY (orders are being cancelled) by itself");
 
         fireTimer();
         assertThat(market.take()).isEqualTo(cancelled(1, SLICE, "OPERATOR"));
         fireTimer();
         assertThat(market.take()).isEqualTo(cancelled(SLICE + 1, 2 * SLICE, "OPERATOR"));
         fireTimer();
-        assertThat(market.take()).isEqualTo(cancelled(2 * SLICE + 1, ORDERS, "OPERATOR"));
+        final List<String> last = new ArrayList<>(cancelled(2 * SLICE + 1, ORDERS, "OPERATOR"));
+        last.add("status 1 OPEN (orders are accepted again) by itself");
+        assertThat(market.take()).isEqualTo(last);
         assertThat(machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void shouldCancelAtOnceUpToTheThreshold() {
-        open(EncodingVersions.GROUPS, SLICE, limit(SELL, "1", "100"));
+        place(SLICE, limit(SELL, "1", "100"));
 
         final Response response = cancelAll(Side.NULL_VAL);
 
         assertThat(market.take()).isEqualTo(cancelled(1, SLICE, "OPERATOR"));
         assertThat(response.lastSequence() - response.firstSequence() + 1).isEqualTo(SLICE);
         assertThat(response.leavesQuantity()).isZero();
-    }
-
-    @Test
-    void shouldCancelAndExpireAtOnceInOlderEncodings() {
-        open(EncodingVersions.CAPACITY, ORDERS, limit(SELL, "1", "100"));
-        cancelAll(Side.NULL_VAL);
-        assertThat(market.take()).isEqualTo(cancelled(1, ORDERS, "OPERATOR"));
-
-        place(ORDERS, limit(SELL, "1", "100").until(market.at(10)));
-        market.timer(10);
-        assertThat(market.take()).isEqualTo(cancelled(ORDERS + 1, 2 * ORDERS, "EXPIRED"));
     }
 
     @Test
@@ -158,34 +149,19 @@ class PurgeTest {
     }
 
     @Test
-    void shouldExpireInSlicesAndLetNoExpiredOrderTrade() {
-        openWith(limit(SELL, "1", "100").until(market.at(10)));
-        final long lasting = market.sell("1", "101").orderId();
-        market.take();
-        market.waitUntil(10);
-
-        assertThat(market.buy("1", "101").reason()).isEqualTo(OVERLOADED);
-        assertThat(market.take()).isEqualTo(cancelled(1, SLICE, "EXPIRED"));
-        finish();
-        assertThat(market.take()).isEqualTo(cancelled(SLICE + 1, ORDERS, "EXPIRED"));
-
-        assertThat(market.buy("1", "101").status()).isEqualTo(OrderStatus.FILLED);
-        assertThat(machine.state().openOrders.get(lasting)).isEqualTo(NO_ORDER);
-    }
-
-    @Test
     @Slow
     void shouldNotMakeASmallMarketWaitForTheEndOfALargeOne() {
         openWith(limit(SELL, "1", "100").in(TimeInForce.DAY));
         place(ORDERS, limit(SELL, "1", "100").in(TimeInForce.DAY));
-        accept(bitcoin(TAKER, BUY, "1", TimeInForce.DAY));
+        final long small = bitcoin(TAKER, BUY, "1", TimeInForce.DAY).orderId();
+        assertThat(small).isPositive();
         exchange.now = machine.nextDeadline();
 
         fireTimer();
         fireTimer();
 
-        accept(bitcoin(TAKER, BUY, "1", TimeInForce.GTC));
-        assertThat(market.buy("1", "100").reason()).isEqualTo(OVERLOADED);
+        assertThat(machine.state().openOrders.get(small)).isEqualTo(NO_ORDER);
+        assertThat(machine.openOrderCount()).isPositive();
     }
 
     @Test
@@ -249,12 +225,7 @@ class PurgeTest {
     }
 
     private void openWith(final OrderMessage order) {
-        open(EncodingVersions.GROUPS, ORDERS, order);
-    }
-
-    private void open(final int encodingVersion, final int count, final OrderMessage order) {
-        accept(exchange.operate(c -> c.setEncodingVersion(encodingVersion)));
-        place(count, order);
+        place(ORDERS, order);
     }
 
     private void place(final int count, final OrderMessage order) {

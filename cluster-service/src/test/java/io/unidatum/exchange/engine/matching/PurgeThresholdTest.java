@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class PurgeThresholdTest {
     private static final int THRESHOLD = 20_000;
 
-    private final MarketFixture market = new MarketFixture();
+    private final MarketFixture market = new MarketFixture(EncodingVersions.GROUPS);
     private final EngineFixture exchange = market.exchange;
 
     @Test
@@ -67,7 +67,6 @@ class PurgeThresholdTest {
     }
 
     private void placeExpiring(final int count) {
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.GROUPS)));
         final OrderMessage order = limit(SELL, "1", "100").until(market.at(10));
         for (int i = 0; i < count; i++) {
             accept(exchange.trade(MAKER, order));

@@ -8,7 +8,6 @@ import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.RandomStep;
 import io.unidatum.exchange.engine.fixture.RandomStep.Kind;
 import io.unidatum.exchange.engine.fixture.Steps;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashSet;
@@ -41,17 +40,6 @@ class StopLossHistoryTest {
     @Test
     void shouldCoverWhatIsUnsoldAfterEveryCommand() {
         Property.tries(15).check(seeds(), seed -> run(new ModelledExchange(), new Random(seed)));
-    }
-
-    @Test
-    void shouldCoverBracketsThatWerePlacedBeforeTheSwitch() {
-        Property.tries(4).check(seeds(), seed -> {
-            final Random random = new Random(seed);
-            final ModelledExchange exchange = new ModelledExchange(EncodingVersions.FIRMS);
-            run(exchange, random);
-            exchange.switchOn(EncodingVersions.LASTING_STOPS);
-            run(exchange, random);
-        });
     }
 
     /** The seeds are fixed, since this tests the generator. */

@@ -251,9 +251,8 @@ class StopOrderTest {
         market.take();
         final Response response = send(MAKER, stop(SELL, "1", "100"));
 
-        // The response describes the order as it was before it triggered.
-        assertThat(response.status()).isEqualTo(OrderStatus.NEW);
-        assertThat(response.filledQuantity()).isZero();
+        assertThat(response.status()).isEqualTo(OrderStatus.FILLED);
+        assertThat(response.filledQuantity()).isEqualTo(d("1"));
         market.assertEvents(
                 "accepted 4",
                 "terms 4 stop 100",
@@ -262,8 +261,7 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldReturnTheFinalStatusOfAnImmediatelyTriggeredOrderFromVersion6On() {
-        accept(market.exchange.operate(c -> c.setEncodingVersion(6)));
+    void shouldReturnTheFinalStatusOfAnImmediatelyTriggeredOrder() {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
 
@@ -288,10 +286,10 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldKeepTheQueueThroughAHaltAndContinueInItsOrder() {
+    void shouldKeepTheQueueUntilTheMarketOpensAndContinueInItsOrder() {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
-        market.set(InstrumentStatus.AUCTION);
+        market.set(InstrumentStatus.POST_ONLY);
         market.take();
         send(MAKER, stop(SELL, "1", "101")); // Order 4 is triggered, but has to wait.
         send(MAKER, stop(SELL, "2", "102")); // order 5
@@ -312,7 +310,7 @@ class StopOrderTest {
     }
 
     @Test
-    void shouldCancelTriggeredOrdersThatWouldTakeWhileOnlyRestingIsAllowed() {
+    void shouldHoldElectedStopsWhileOnlyRestingIsAllowed() {
         market.lastPrice("100");
         market.buy("5", "99"); // order 3
         market.set(InstrumentStatus.POST_ONLY);
@@ -322,18 +320,7 @@ class StopOrderTest {
         send(MAKER, stopLimit(SELL, "1", "101", "102")); // order 6
 
         market.assertEvents(
-                "accepted 4",
-                "terms 4 stop 101",
-                "triggered 4 at 101 -> 90.9",
-                "cancelled 4 1 POST_ONLY",
-                "accepted 5",
-                "terms 5 stop 101",
-                "triggered 5 at 101 -> 99",
-                "cancelled 5 1 POST_ONLY",
-                "accepted 6",
-                "terms 6 stop 101",
-                "triggered 6 at 101 -> 102",
-                "rested 6 1 @ 102");
+                "accepted 4", "terms 4 stop 101", "accepted 5", "terms 5 stop 101", "accepted 6", "terms 6 stop 101");
     }
 
     @Test

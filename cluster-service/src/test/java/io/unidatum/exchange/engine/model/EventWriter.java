@@ -21,7 +21,7 @@ final class EventWriter {
 
     /** Starts the events of a command, or of the exchange itself if the command is null. */
     void begin(final ModelCommand command) {
-        frames.beginCommand(state.encodingVersion);
+        frames.beginCommand(!state.isOpening());
         origin = command;
         before = state.lastSequence;
     }

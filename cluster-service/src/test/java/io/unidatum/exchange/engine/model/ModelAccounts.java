@@ -38,9 +38,8 @@ final class ModelAccounts {
         final int tier = (int) state.setting(d.feeTier(), 255, account.feeTier);
         final long openOrders = state.setting(d.maxOpenOrders(), 0xffffffffL, account.maxOpenOrders);
         final long rate = state.setting(d.maxOrdersPerSecond(), 0xffffffffL, account.maxOrdersPerSecond);
-        final boolean known = status == AccountStatus.ACTIVE
-                || status == AccountStatus.BLOCKED
-                || status == AccountStatus.CLOSED && state.encodingVersion >= 12;
+        final boolean known =
+                status == AccountStatus.ACTIVE || status == AccountStatus.BLOCKED || status == AccountStatus.CLOSED;
         Rejected.when(!known, RejectReason.UNKNOWN_ENUM_VALUE);
         Rejected.when(status == AccountStatus.CLOSED && !account.closed, RejectReason.ACCOUNT_NOT_CLOSED);
         Rejected.when(!state.feeTiers.containsKey(tier), RejectReason.UNKNOWN_FEE_TIER);
@@ -170,9 +169,7 @@ final class ModelAccounts {
         if (wanted == ConnectionState.OPEN) {
             Rejected.when(d.gracePeriodNs() < 0 || d.gracePeriodNs() > MAX_GRACE, RejectReason.INVALID_DURATION);
             Rejected.when(
-                    state.encodingVersion >= 12
-                            && present != null
-                            && SessionIds.isFencedBy(d.sessionId(), SessionIds.tokenOf(present.sessionId)),
+                    present != null && SessionIds.isFencedBy(d.sessionId(), SessionIds.tokenOf(present.sessionId)),
                     RejectReason.UNKNOWN_CONNECTION);
             Rejected.when(
                     present == null && account.connections.size() >= MAX_CONNECTIONS,
@@ -210,17 +207,11 @@ final class ModelAccounts {
 
     /** Marks the open connections of a closed cluster session as lost. */
     void sessionClosed(final long clusterSessionId) {
-        final long min = state.encodingVersion < 4 ? 0 : 10 * ModelState.SECOND;
         for (final ModelAccount account : state.accounts.values()) {
             for (final ModelConnection connection :
                     account.connections.values().stream().toList()) {
                 if (connection.clusterSessionId == clusterSessionId && connection.deadline == 0) {
-                    final long period = Math.max(min, connection.gracePeriod);
-                    if (period == 0) {
-                        close(account, connection);
-                    } else {
-                        lose(account, connection, period);
-                    }
+                    lose(account, connection, Math.max(10 * ModelState.SECOND, connection.gracePeriod));
                 }
             }
         }

@@ -13,7 +13,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetEncodingVersionDecoder;
 import io.unidatum.exchange.sbe.order.SetFeeTierDecoder;
 import io.unidatum.exchange.sbe.order.SetPrincipalDecoder;
-import java.util.List;
 
 /** Models the set-up commands. Histories send only valid ones; their rejections are tested separately. */
 final class ModelAdministration {
@@ -44,8 +43,6 @@ final class ModelAdministration {
 
     void onSetPrincipal(final ModelCommand command) {
         final SetPrincipalDecoder d = command.read(new SetPrincipalDecoder());
-        Rejected.when(d.role() == Role.NODE && state.encodingVersion < 3, RejectReason.UNKNOWN_ENUM_VALUE);
-        Rejected.when(d.role() == Role.ACCOUNTS && state.encodingVersion < 5, RejectReason.UNKNOWN_ENUM_VALUE);
         state.roles.put(key(d.publicKey()), d.enabled() == BooleanType.TRUE ? d.role() : null);
         exchange.adminEvents.principal(key(d.publicKey()), d.role(), d.enabled() == BooleanType.TRUE);
     }
@@ -99,22 +96,8 @@ final class ModelAdministration {
             state.accounts.values().stream().filter(account -> account.blocked).forEach(exchange.cancels::onBlocked);
             state.instruments.values().forEach(instrument -> instrument.reference = instrument.lastPrice);
         }
-        if (state.encodingVersion < 10) {
-            state.deposits.replaceAll((id, sequence) -> state.lastSequence + 1);
-        }
-        if (state.encodingVersion < 11) {
-            state.instruments.values().forEach(this::numberRestingOrders);
-        }
         state.encodingVersion = version;
-        if (version >= 12) {
-            exchange.purges.reopenExpiringMarkets();
-        }
         exchange.adminEvents.version();
-    }
-
-    private void numberRestingOrders(final ModelInstrument instrument) {
-        final List<ModelOrder> resting = state.resting(instrument);
-        resting.forEach(order -> order.publicId = resting.indexOf(order) + 1);
     }
 
     private static PrincipalKey key(final Hash256Decoder decoder) {

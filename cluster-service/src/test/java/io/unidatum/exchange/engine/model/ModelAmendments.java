@@ -30,9 +30,7 @@ final class ModelAmendments {
                         || (order.place == OrderPlace.TRIGGERED || order.rests() && !order.comesToRest())
                                 && !state.isLastingStop(order),
                 RejectReason.UNKNOWN_ORDER);
-        Rejected.when(
-                exchange.lists.isTied(order) && !isMove(order, d) || state.encodingVersion < 2 && newStop != 0,
-                RejectReason.UNSUPPORTED);
+        Rejected.when(exchange.lists.isTied(order) && !isMove(order, d), RejectReason.UNSUPPORTED);
         if (!isSmallerInPlace(order, d, newStop)) {
             exchange.retention.checkNotSuspended();
         }
@@ -72,9 +70,7 @@ final class ModelAmendments {
         if (order.partner != null) {
             order.partner.key = key;
         }
-        if (state.encodingVersion >= 11
-                && !change.keepsPlace
-                && account.connections.containsKey(command.connectionId)) {
+        if (!change.keepsPlace && account.connections.containsKey(command.connectionId)) {
             state.orders(o -> o == order || o == order.partner)
                     .filter(o -> !o.keepOnDisconnect)
                     .filter(o ->
@@ -148,8 +144,7 @@ final class ModelAmendments {
             ModelOrderRules.checkPrice(order.instrument, d.newPrice());
         }
         if (d.newQuantity() != 0) {
-            final long largest =
-                    Math.max(order.instrument.maxQuantity, state.encodingVersion >= 12 ? order.quantity : 0);
+            final long largest = Math.max(order.instrument.maxQuantity, order.quantity);
             ModelOrderRules.checkQuantity(order.instrument, d.newQuantity(), largest);
             Rejected.when(
                     order.isIceberg() && !ModelOrderRules.hasFewParts(order.display, d.newQuantity()),
@@ -206,7 +201,7 @@ final class ModelAmendments {
     private boolean isMove(final ModelOrder order, final AmendOrderDecoder d) {
         final boolean protects =
                 order.isExit() || order.isShrinking() || order.partner != null && order.partner.isShrinking();
-        return state.encodingVersion >= 9 && protects && (d.newQuantity() == 0 || d.newQuantity() == order.quantity);
+        return protects && (d.newQuantity() == 0 || d.newQuantity() == order.quantity);
     }
 
     private void checkMove(final ModelOrder order, final Change change) {

@@ -23,7 +23,7 @@ final class ModelAssets {
 
     void onCreated(final ModelCommand command, final CreateAssetDecoder d) {
         state.descriptions.put(d.assetId(), Description.DEFAULT);
-        if (command.isLongForm(d, state)) {
+        if (command.isLongForm(d)) {
             describe(d.assetId(), new Description(d.displayName(), d.scale(), d.decimals()), "");
         }
     }

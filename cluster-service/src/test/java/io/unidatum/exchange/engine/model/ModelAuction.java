@@ -20,21 +20,20 @@ final class ModelAuction {
     /** Uncrosses the book and returns the range of trade prices. */
     ModelPrices uncross(final ModelInstrument instrument) {
         final ModelPrices prices = new ModelPrices();
-        final List<ModelOrder> entrants =
-                state.encodingVersion < 9 ? List.of() : exchange.triggers.enterAuction(instrument);
+        exchange.triggers.enterAuction(instrument);
         do {
             final Price found = find(instrument);
             exchange.orderEvents.uncrossed(instrument, found.price, found.volume, found.surplus);
             tradeAt(instrument, found.price, prices);
         } while (state.isCrossed(instrument));
-        leave(instrument, state.encodingVersion < 11 ? entrants : state.resting(instrument));
+        leave(instrument);
         exchange.collars.auctioned(instrument);
         return prices;
     }
 
-    /** Takes those of the given orders out of the book that cannot rest in continuous trading. */
-    void leave(final ModelInstrument instrument, final List<ModelOrder> orders) {
-        for (final ModelOrder order : orders) {
+    /** Takes the orders out of the book that cannot rest in continuous trading. */
+    void leave(final ModelInstrument instrument) {
+        for (final ModelOrder order : state.resting(instrument)) {
             if (state.orders.contains(order) && order.rests()) {
                 exchange.matching.leave(order, state.best(instrument, ModelState.opposite(order.side)) == null);
             }

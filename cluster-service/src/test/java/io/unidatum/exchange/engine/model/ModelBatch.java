@@ -24,7 +24,7 @@ final class ModelBatch {
     private ModelBatch() {}
 
     /** Splits a batch into its commands, and returns whether it is well formed. */
-    static boolean split(final ModelCommand command, final int encodingVersion, final List<byte[]> inner) {
+    static boolean split(final ModelCommand command, final List<byte[]> inner) {
         if (command.blockLength < BatchDecoder.BLOCK_LENGTH) {
             return false;
         }
@@ -35,7 +35,7 @@ final class ModelBatch {
                 return false;
             }
             final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(command.buffer, at);
-            final boolean isQuote = header.templateId() == MassQuoteDecoder.TEMPLATE_ID && encodingVersion >= 11;
+            final boolean isQuote = header.templateId() == MassQuoteDecoder.TEMPLATE_ID;
             final int blockEnd = at + ModelCommand.BLOCK + header.blockLength();
             final long end = isQuote ? endOfGroup(command, blockEnd) : blockEnd;
             if (end > command.bytes.length || !isQuote && !WITHIN.contains(header.templateId())) {

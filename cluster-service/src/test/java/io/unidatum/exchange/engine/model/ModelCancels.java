@@ -28,9 +28,7 @@ final class ModelCancels {
         final ModelAccount account = rules.account(command.account);
         final ModelOrder order = state.findOpen(account, d.orderId(), d.clientOrderId());
         Rejected.when(order == null, RejectReason.UNKNOWN_ORDER);
-        Rejected.when(
-                d.orderId() == 0 && command.spares(order, state),
-                state.encodingVersion >= 13 ? RejectReason.EXPIRED_COMMAND : RejectReason.UNKNOWN_ORDER);
+        Rejected.when(d.orderId() == 0 && command.spares(order, state), RejectReason.EXPIRED_COMMAND);
         exchange.outcome.about(order);
         exchange.matching.cancel(order, command.role == Role.OPERATOR ? CancelReason.OPERATOR : CancelReason.USER);
     }
@@ -74,7 +72,7 @@ final class ModelCancels {
         final KillSwitchDecoder d = command.read(new KillSwitchDecoder());
         final ModelAccount account = rules.customer(command.account);
         Rejected.when(!command.isPrintable(KillSwitchDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        final boolean isRepeated = account.blocked && command.role != Role.OPERATOR && state.encodingVersion >= 12;
+        final boolean isRepeated = account.blocked && command.role != Role.OPERATOR;
         account.blocked = true;
         if (!isRepeated) {
             exchange.adminEvents.account(account, d.reason());

@@ -38,9 +38,8 @@ final class ModelClock {
     private void expire() {
         Optional<ModelOrder> due = nextExpired();
         for (int count = 1; due.isPresent(); count++) {
-            final boolean closes = state.encodingVersion < 12;
-            if (closes ? exchange.purges.needsPurge(count) : count > exchange.purges.sliceSize) {
-                exchange.purges.begin(due.get().instrument, closes);
+            if (count > exchange.purges.sliceSize) {
+                exchange.purges.begin(due.get().instrument, false);
             } else {
                 exchange.matching.cancel(due.get(), CancelReason.EXPIRED);
             }
@@ -75,16 +74,13 @@ final class ModelClock {
                         .toList());
     }
 
-    /** Fires due timers in order. From encoding version 12 on, it stops after a slice of timers and orders. */
+    /** Fires due timers in order, and stops after a slice of timers and orders. */
     private void fire(final long backlogUntil, final List<Timer> timers) {
-        final boolean isSliced = state.encodingVersion >= 12;
-        if (isSliced && timers.stream().anyMatch(timer -> timer.deadline <= backlogUntil)) {
+        if (timers.stream().anyMatch(timer -> timer.deadline <= backlogUntil)) {
             return;
         }
         final int open = state.orders.size();
-        for (int i = 0;
-                i < timers.size() && (!isSliced || i + open - state.orders.size() < exchange.purges.sliceSize);
-                i++) {
+        for (int i = 0; i < timers.size() && i + open - state.orders.size() < exchange.purges.sliceSize; i++) {
             timers.get(i).action.run();
         }
     }

@@ -96,9 +96,9 @@ final class ModelCommand {
         return text;
     }
 
-    /** Whether the command has the fields that schema version 10 added, and the exchange reads them. */
-    boolean isLongForm(final MessageDecoderFlyweight decoder, final ModelState state) {
-        return state.encodingVersion >= 12 && version >= 10 && blockLength >= decoder.sbeBlockLength();
+    /** Whether the command has the fields that schema version 10 added. */
+    boolean isLongForm(final MessageDecoderFlyweight decoder) {
+        return version >= 10 && blockLength >= decoder.sbeBlockLength();
     }
 
     /** Whether an entire character field matches a regular expression. */
@@ -127,10 +127,7 @@ final class ModelCommand {
         if (deadline() >= state.time || hasWindow() && (validUntil >>> 59 & 1) == 0) {
             return false;
         }
-        if (state.encodingVersion >= 13) {
-            return order.acceptedTime - deadline() > 30_000_000_000L;
-        }
-        return hasWindow() ? order.acceptedTime / 1_000_000 > madeMs() : order.acceptedTime > validUntil;
+        return order.acceptedTime - deadline() > 30_000_000_000L;
     }
 
     private long madeMs() {

@@ -22,7 +22,6 @@ import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
 import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.ReplaceOrderDecoder;
 import io.unidatum.exchange.sbe.order.ReportJournalSpaceDecoder;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
@@ -62,8 +61,8 @@ final class ModelCommands {
     private static final Set<Role> OPERATOR = EnumSet.of(Role.OPERATOR);
     private static final Set<Role> GATEWAY = EnumSet.of(Role.GATEWAY);
 
-    /** A command type, with its minimum block length and the schema version that introduced it. */
-    private record Kind(int length, int since, Set<Role> roles, Consumer<ModelCommand> handler) {}
+    /** A command type, with its minimum block length. */
+    private record Kind(int length, Set<Role> roles, Consumer<ModelCommand> handler) {}
 
     private final Map<Integer, Kind> kinds = new HashMap<>();
     private final ModelExchange exchange;
@@ -75,183 +74,126 @@ final class ModelCommands {
         final ModelAmendments amendments = new ModelAmendments(exchange);
         final ModelMassQuotes massQuotes = new ModelMassQuotes(exchange);
         trading(oco, amendments);
-        add1(MassQuoteDecoder.TEMPLATE_ID, MassQuoteDecoder.BLOCK_LENGTH, GATEWAY, massQuotes::onMassQuote);
+        add(new MassQuoteDecoder(), GATEWAY, massQuotes::onMassQuote);
         administration(admin);
         withdrawals();
         retention(exchange.retention);
         firms();
         lifecycles();
+        add(new SetCapacityDecoder(), OPERATOR, exchange.capacity::onSet);
+        add(new OpenSenderDecoder(), GATEWAY, exchange.senders::onOpen);
+        add(new ReplaceOrderDecoder(), GATEWAY, new ModelReplacements(exchange)::onReplace);
+        add(new NewOrderListDecoder(), GATEWAY, new ModelNewLists(exchange)::onNewList);
         add(
-                SetCapacityDecoder.TEMPLATE_ID,
-                new Kind(SetCapacityDecoder.BLOCK_LENGTH, 8, OPERATOR, exchange.capacity::onSet));
-        add(
-                OpenSenderDecoder.TEMPLATE_ID,
-                new Kind(OpenSenderDecoder.BLOCK_LENGTH, 9, GATEWAY, exchange.senders::onOpen));
-        add7(new ReplaceOrderDecoder(), GATEWAY, new ModelReplacements(exchange)::onReplace);
-        add(
-                NewOrderListDecoder.TEMPLATE_ID,
-                new Kind(NewOrderListDecoder.BLOCK_LENGTH, 5, GATEWAY, new ModelNewLists(exchange)::onNewList));
-        add0(
                 SetApiKeyDecoder.TEMPLATE_ID,
                 SetApiKeyDecoder.keptPermissionsEncodingOffset(),
                 OPERATOR,
                 exchange.spending::onSetApiKey);
-        add(
-                SetSpendingLimitDecoder.TEMPLATE_ID,
-                new Kind(SetSpendingLimitDecoder.BLOCK_LENGTH, 5, OPERATOR, exchange.spending::onSetLimit));
+        add(new SetSpendingLimitDecoder(), OPERATOR, exchange.spending::onSetLimit);
     }
 
     private void firms() {
-        add6(new TransferDecoder(), GATEWAY, exchange.firms::onTransfer);
-        add6(new SetSubAccountDecoder(), EnumSet.of(Role.GATEWAY, Role.OPERATOR), exchange.firms::onSetSubAccount);
-        add6(new SetMakerProtectionDecoder(), GATEWAY, exchange.makers::onSet);
-        add6(new SetVolumeTierDecoder(), OPERATOR, exchange.fees::onSetVolumeTier);
-        add6(new SetMarketFeesDecoder(), OPERATOR, exchange.fees::onSetMarketFees);
-        add7(new FirmMassCancelDecoder(), EnumSet.of(Role.GATEWAY, Role.OPERATOR), exchange.cancels::onMassCancel);
-        add7(new SetFirmDeadManTimerDecoder(), GATEWAY, exchange.accounts::onSetDeadMan);
+        add(new TransferDecoder(), GATEWAY, exchange.firms::onTransfer);
+        add(new SetSubAccountDecoder(), EnumSet.of(Role.GATEWAY, Role.OPERATOR), exchange.firms::onSetSubAccount);
+        add(new SetMakerProtectionDecoder(), GATEWAY, exchange.makers::onSet);
+        add(new SetVolumeTierDecoder(), OPERATOR, exchange.fees::onSetVolumeTier);
+        add(new SetMarketFeesDecoder(), OPERATOR, exchange.fees::onSetMarketFees);
+        add(new FirmMassCancelDecoder(), EnumSet.of(Role.GATEWAY, Role.OPERATOR), exchange.cancels::onMassCancel);
+        add(new SetFirmDeadManTimerDecoder(), GATEWAY, exchange.accounts::onSetDeadMan);
     }
 
     private void lifecycles() {
-        add10(new SetListingDecoder(), exchange.listings::onSetListing);
-        add10(new SetInstrumentTermsDecoder(), new ModelTerms(exchange)::onSetTerms);
-        add10(new SetAssetDecoder(), exchange.assets::onSetAsset);
-        add10(new MoveFundsDecoder(), exchange.funds::onMove);
-        add10(new CloseAccountDecoder(), exchange.accounts::onClose);
+        add(new SetListingDecoder(), OPERATOR, exchange.listings::onSetListing);
+        add(new SetInstrumentTermsDecoder(), OPERATOR, new ModelTerms(exchange)::onSetTerms);
+        add(new SetAssetDecoder(), OPERATOR, exchange.assets::onSetAsset);
+        add(new MoveFundsDecoder(), OPERATOR, exchange.funds::onMove);
+        add(new CloseAccountDecoder(), OPERATOR, exchange.accounts::onClose);
     }
 
-    private void add10(final MessageDecoderFlyweight kind, final Consumer<ModelCommand> handler) {
-        add(kind.sbeTemplateId(), new Kind(kind.sbeBlockLength(), 10, OPERATOR, handler));
-    }
-
-    private void add7(final MessageDecoderFlyweight kind, final Set<Role> roles, final Consumer<ModelCommand> handler) {
-        add(kind.sbeTemplateId(), new Kind(kind.sbeBlockLength(), 7, roles, handler));
-    }
-
-    private void add6(final MessageDecoderFlyweight kind, final Set<Role> roles, final Consumer<ModelCommand> handler) {
-        add(kind.sbeTemplateId(), new Kind(kind.sbeBlockLength(), 6, roles, handler));
+    private void add(final MessageDecoderFlyweight kind, final Set<Role> roles, final Consumer<ModelCommand> handler) {
+        add(kind.sbeTemplateId(), kind.sbeBlockLength(), roles, handler);
     }
 
     private void retention(final ModelRetention retention) {
-        add2(SetConsumerDecoder.TEMPLATE_ID, SetConsumerDecoder.BLOCK_LENGTH, OPERATOR, retention::onSetConsumer);
-        add2(SetRetentionDecoder.TEMPLATE_ID, SetRetentionDecoder.BLOCK_LENGTH, OPERATOR, retention::onSetRetention);
-        add2(
-                AcknowledgeJournalDecoder.TEMPLATE_ID,
-                AcknowledgeJournalDecoder.BLOCK_LENGTH,
-                EnumSet.of(Role.ADAPTER),
-                retention::onAcknowledge);
-        add2(
-                ReportJournalSpaceDecoder.TEMPLATE_ID,
-                ReportJournalSpaceDecoder.BLOCK_LENGTH,
-                EnumSet.of(Role.NODE),
-                retention::onReportSpace);
+        add(new SetConsumerDecoder(), OPERATOR, retention::onSetConsumer);
+        add(new SetRetentionDecoder(), OPERATOR, retention::onSetRetention);
+        add(new AcknowledgeJournalDecoder(), EnumSet.of(Role.ADAPTER), retention::onAcknowledge);
+        add(new ReportJournalSpaceDecoder(), EnumSet.of(Role.NODE), retention::onReportSpace);
     }
 
     private void trading(final ModelOco oco, final ModelAmendments amendments) {
         final Set<Role> cancelRoles = EnumSet.of(Role.GATEWAY, Role.OPERATOR);
         add(
                 NewOrderDecoder.TEMPLATE_ID,
-                new Kind(NewOrderDecoder.trailingOffsetEncodingOffset(), 0, GATEWAY, exchange.newOrders::onNewOrder));
-        add0(CancelOrderDecoder.TEMPLATE_ID, CancelOrderDecoder.BLOCK_LENGTH, GATEWAY, exchange.cancels::onCancel);
+                NewOrderDecoder.trailingOffsetEncodingOffset(),
+                GATEWAY,
+                exchange.newOrders::onNewOrder);
+        add(new CancelOrderDecoder(), GATEWAY, exchange.cancels::onCancel);
         add(
                 AmendOrderDecoder.TEMPLATE_ID,
-                new Kind(AmendOrderDecoder.newStopPriceEncodingOffset(), 0, GATEWAY, amendments::onAmend));
-        add1(NewOcoDecoder.TEMPLATE_ID, NewOcoDecoder.BLOCK_LENGTH, GATEWAY, oco::onNewOco);
-        add1(
-                MassCancelDecoder.TEMPLATE_ID,
-                MassCancelDecoder.BLOCK_LENGTH,
-                cancelRoles,
-                exchange.cancels::onMassCancel);
-        add1(
-                KillSwitchDecoder.TEMPLATE_ID,
-                KillSwitchDecoder.BLOCK_LENGTH,
-                cancelRoles,
-                exchange.cancels::onKillSwitch);
-        add1(
-                SetConnectionDecoder.TEMPLATE_ID,
-                SetConnectionDecoder.BLOCK_LENGTH,
+                AmendOrderDecoder.newStopPriceEncodingOffset(),
                 GATEWAY,
-                exchange.accounts::onSetConnection);
-        add1(
-                SetDeadManTimerDecoder.TEMPLATE_ID,
-                SetDeadManTimerDecoder.BLOCK_LENGTH,
-                GATEWAY,
-                exchange.accounts::onSetDeadMan);
+                amendments::onAmend);
+        add(new NewOcoDecoder(), GATEWAY, oco::onNewOco);
+        add(new MassCancelDecoder(), cancelRoles, exchange.cancels::onMassCancel);
+        add(new KillSwitchDecoder(), cancelRoles, exchange.cancels::onKillSwitch);
+        add(new SetConnectionDecoder(), GATEWAY, exchange.accounts::onSetConnection);
+        add(new SetDeadManTimerDecoder(), GATEWAY, exchange.accounts::onSetDeadMan);
     }
 
     private void administration(final ModelAdministration admin) {
         final Set<Role> creditors = EnumSet.of(Role.OPERATOR, Role.ADAPTER);
-        add0(GenesisDecoder.TEMPLATE_ID, GenesisDecoder.BLOCK_LENGTH, OPERATOR, admin::onGenesis);
-        add0(
+        add(new GenesisDecoder(), OPERATOR, admin::onGenesis);
+        add(
                 CreateAssetDecoder.TEMPLATE_ID,
                 CreateAssetDecoder.displayNameEncodingOffset(),
                 OPERATOR,
                 admin::onCreateAsset);
-        add0(
+        add(
                 CreateInstrumentDecoder.TEMPLATE_ID,
                 CreateInstrumentDecoder.minNotionalEncodingOffset(),
                 OPERATOR,
                 admin::onCreateInstrument);
-        add0(CreateAccountDecoder.TEMPLATE_ID, CreateAccountDecoder.BLOCK_LENGTH, OPERATOR, admin::onCreateAccount);
-        add0(SetFeeTierDecoder.TEMPLATE_ID, SetFeeTierDecoder.BLOCK_LENGTH, OPERATOR, admin::onSetFeeTier);
-        add0(SetPrincipalDecoder.TEMPLATE_ID, SetPrincipalDecoder.BLOCK_LENGTH, OPERATOR, admin::onSetPrincipal);
-        add0(
-                SetEncodingVersionDecoder.TEMPLATE_ID,
-                SetEncodingVersionDecoder.BLOCK_LENGTH,
-                OPERATOR,
-                admin::onSetEncodingVersion);
-        add0(SetAccountDecoder.TEMPLATE_ID, SetAccountDecoder.BLOCK_LENGTH, OPERATOR, exchange.accounts::onSetAccount);
-        add0(
+        add(new CreateAccountDecoder(), OPERATOR, admin::onCreateAccount);
+        add(new SetFeeTierDecoder(), OPERATOR, admin::onSetFeeTier);
+        add(new SetPrincipalDecoder(), OPERATOR, admin::onSetPrincipal);
+        add(new SetEncodingVersionDecoder(), OPERATOR, admin::onSetEncodingVersion);
+        add(new SetAccountDecoder(), OPERATOR, exchange.accounts::onSetAccount);
+        add(
                 DepositDecoder.TEMPLATE_ID,
                 DepositDecoder.checkedSequenceEncodingOffset(),
                 creditors,
                 exchange.funds::onDeposit);
-        add0(
+        add(
                 AdjustBalanceDecoder.TEMPLATE_ID,
                 AdjustBalanceDecoder.adjustmentIdEncodingOffset(),
                 OPERATOR,
                 exchange.funds::onAdjust);
-        add1(
-                SetAccountLimitsDecoder.TEMPLATE_ID,
-                SetAccountLimitsDecoder.BLOCK_LENGTH,
-                OPERATOR,
-                exchange.accounts::onSetLimits);
+        add(new SetAccountLimitsDecoder(), OPERATOR, exchange.accounts::onSetLimits);
         add(
                 SetInstrumentStatusDecoder.TEMPLATE_ID,
-                new Kind(
-                        SetInstrumentStatusDecoder.durationNsEncodingOffset(),
-                        0,
-                        OPERATOR,
-                        exchange.markets::onSetStatus));
-        add1(
-                SetInstrumentRulesDecoder.TEMPLATE_ID,
-                SetInstrumentRulesDecoder.BLOCK_LENGTH,
+                SetInstrumentStatusDecoder.durationNsEncodingOffset(),
                 OPERATOR,
-                exchange.markets::onSetRules);
+                exchange.markets::onSetStatus);
+        add(new SetInstrumentRulesDecoder(), OPERATOR, exchange.markets::onSetRules);
     }
 
     private void withdrawals() {
-        add2(
+        add(
                 RequestWithdrawalDecoder.TEMPLATE_ID,
                 RequestWithdrawalDecoder.beneficiaryEncodingOffset(),
                 GATEWAY,
                 exchange.withdrawals::onRequest);
-        add2(
-                SetWithdrawalRulesDecoder.TEMPLATE_ID,
-                SetWithdrawalRulesDecoder.BLOCK_LENGTH,
-                OPERATOR,
-                exchange.withdrawals::onSetRules);
-        add2(
+        add(new SetWithdrawalRulesDecoder(), OPERATOR, exchange.withdrawals::onSetRules);
+        add(
                 EndWithdrawalDecoder.TEMPLATE_ID,
                 EndWithdrawalDecoder.referenceEncodingOffset(),
                 EnumSet.of(Role.OPERATOR, Role.ADAPTER),
                 exchange.withdrawals::onEnd);
         add(
-                CancelWithdrawalDecoder.TEMPLATE_ID,
-                new Kind(
-                        CancelWithdrawalDecoder.BLOCK_LENGTH,
-                        11,
-                        EnumSet.of(Role.GATEWAY, Role.OPERATOR, Role.ACCOUNTS),
-                        exchange.withdrawals::onCancel));
+                new CancelWithdrawalDecoder(),
+                EnumSet.of(Role.GATEWAY, Role.OPERATOR, Role.ACCOUNTS),
+                exchange.withdrawals::onCancel);
     }
 
     boolean isWellFormed(final ModelCommand command) {
@@ -270,16 +212,9 @@ final class ModelCommands {
                 : command.isFixed();
     }
 
-    /**
-     * Whether the command was added in schema version 2 or 5 to 11, and the encoding version that enables it is not
-     * active yet. The rejection of such a command is not stored for retries.
-     */
+    /** Whether the command needs an encoding version that is not active yet. Its rejection is not stored. */
     boolean isDormant(final ModelCommand command) {
-        final int since = kinds.get(command.templateId).since;
-        return (since == 2 && exchange.state.encodingVersion < 3
-                        || since >= 5 && exchange.state.encodingVersion < since + 2
-                        || since == 11 && exchange.state.encodingVersion < 14)
-                && exchange.state.initialised;
+        return command.templateId == CancelWithdrawalDecoder.TEMPLATE_ID && exchange.state.encodingVersion < 14;
     }
 
     boolean mayBeSentBy(final ModelCommand command, final Role role) {
@@ -288,33 +223,17 @@ final class ModelCommands {
             return account != null && account.master != account;
         }
         if (role == Role.OPERATOR && command.templateId == CancelOrderDecoder.TEMPLATE_ID) {
-            return exchange.state.encodingVersion >= 9;
+            return true;
         }
         return role != null && kinds.get(command.templateId).roles.contains(role);
     }
 
     void carryOut(final ModelCommand command) {
-        final Kind kind = kinds.get(command.templateId);
-        Rejected.when(kind.since == 1 && exchange.state.encodingVersion < 2, RejectReason.UNSUPPORTED);
-        kind.handler.accept(command);
+        kinds.get(command.templateId).handler.accept(command);
     }
 
-    private void add(final int templateId, final Kind kind) {
-        kinds.put(templateId, kind);
-    }
-
-    private void add0(
+    private void add(
             final int templateId, final int length, final Set<Role> roles, final Consumer<ModelCommand> handler) {
-        add(templateId, new Kind(length, 0, roles, handler));
-    }
-
-    private void add1(
-            final int templateId, final int length, final Set<Role> roles, final Consumer<ModelCommand> handler) {
-        add(templateId, new Kind(length, 1, roles, handler));
-    }
-
-    private void add2(
-            final int templateId, final int length, final Set<Role> roles, final Consumer<ModelCommand> handler) {
-        add(templateId, new Kind(length, 2, roles, handler));
+        kinds.put(templateId, new Kind(length, roles, handler));
     }
 }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.engine.model;
 
 import io.unidatum.exchange.engine.PrincipalKey;
-import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
@@ -279,10 +278,8 @@ public final class ModelExchange implements ExchangeFacts {
             return balances(command);
         }
         final byte[] response = process(command);
-        if (state.encodingVersion >= 12) {
-            beginByItself();
-            state.instruments.values().forEach(markets::publish);
-        }
+        beginByItself();
+        state.instruments.values().forEach(markets::publish);
         return response;
     }
 
@@ -305,8 +302,8 @@ public final class ModelExchange implements ExchangeFacts {
         final ModelRequests.Remembered remembered = requests.find(command);
         if (remembered == null) {
             final ModelAccount account = state.accounts.get(command.account);
-            final ModelRequests.Room room = requests.roomFor(
-                    command, account == null ? null : account.master, capacity.limits(), state.encodingVersion);
+            final ModelRequests.Room room =
+                    requests.roomFor(command, account == null ? null : account.master, capacity.limits());
             return room == null && !ModelRequests.isProtective(command)
                     ? reject(command, RejectReason.OVERLOADED)
                     : carryOut(command, room);
@@ -336,7 +333,7 @@ public final class ModelExchange implements ExchangeFacts {
         } else if (!commands.mayBeSentBy(command, command.role)) {
             return RejectReason.NOT_AUTHORISED;
         }
-        final long deadline = state.encodingVersion >= 12 ? command.deadline() : command.validUntil;
+        final long deadline = command.deadline();
         if (deadline < state.time) {
             return mayBeLate(command) ? RejectReason.NONE : RejectReason.EXPIRED_COMMAND;
         }
@@ -345,10 +342,9 @@ public final class ModelExchange implements ExchangeFacts {
 
     private boolean mayBeLate(final ModelCommand command) {
         if (!command.isNumbered && requests.find(command) != null) {
-            return state.encodingVersion >= (command.validUntil == ValidUntil.REPLAY_ONLY ? 9 : 12);
+            return true;
         }
-        return state.encodingVersion >= 12
-                && command.role == Role.GATEWAY
+        return command.role == Role.GATEWAY
                 && (command.validUntil > 0 || command.hasWindow())
                 && ModelRequests.isCancel(command)
                 && (command.templateId != KillSwitchDecoder.TEMPLATE_ID
@@ -356,9 +352,7 @@ public final class ModelExchange implements ExchangeFacts {
     }
 
     private long rememberUntil(final ModelCommand command) {
-        return state.encodingVersion >= 12
-                ? requests.rememberUntil(command, state.time, capacity.limits())
-                : command.validUntil;
+        return state.isOpening() ? command.validUntil : requests.rememberUntil(command, state.time, capacity.limits());
     }
 
     private byte[] carryOut(final ModelCommand command, final ModelRequests.Room room) {
@@ -399,12 +393,8 @@ public final class ModelExchange implements ExchangeFacts {
 
     private byte[] batch(final ModelCommand command, final PrincipalKey principal) {
         final List<byte[]> inner = new ArrayList<>();
-        if (!ModelBatch.split(command, state.encodingVersion, inner)
-                || !inner.stream().allMatch(this::isWellFormed)) {
+        if (!ModelBatch.split(command, inner) || !inner.stream().allMatch(this::isWellFormed)) {
             return reject(command, RejectReason.MALFORMED);
-        }
-        if (state.encodingVersion < 2) {
-            return reject(command, RejectReason.UNSUPPORTED);
         }
         final ByteArrayOutputStream responses = new ByteArrayOutputStream();
         for (final byte[] message : Collections.unmodifiableList(inner)) {
@@ -419,9 +409,6 @@ public final class ModelExchange implements ExchangeFacts {
         }
         if (!state.initialised) {
             return reject(command, RejectReason.NOT_INITIALISED);
-        }
-        if (state.encodingVersion < 3) {
-            return reject(command, RejectReason.UNSUPPORTED);
         }
         return command.role == null
                 ? reject(command, RejectReason.NOT_AUTHORISED)

@@ -73,8 +73,8 @@ final class ModelFees {
     }
 
     void checkRates(final int maker, final int taker) {
-        final int min = state.encodingVersion < 8 ? 0 : -MAX_RATE;
-        Rejected.when(maker < min || maker > MAX_RATE || taker < 0 || taker > MAX_RATE, RejectReason.INVALID_RATE);
+        Rejected.when(
+                maker < -MAX_RATE || maker > MAX_RATE || taker < 0 || taker > MAX_RATE, RejectReason.INVALID_RATE);
     }
 
     void onSetVolumeTier(final ModelCommand command) {
@@ -218,7 +218,7 @@ final class ModelFees {
     Runnable onResize(final ModelOrder order, final boolean grows) {
         final int maker = order.makerRate;
         final int taker = order.takerRate;
-        if (grows && state.encodingVersion >= 9) {
+        if (grows) {
             order.rates(
                     rate(order.account.master, order.instrument, 0), rate(order.account.master, order.instrument, 1));
         }

@@ -32,7 +32,7 @@ final class ModelFillable {
         if (of(taker) >= taker.leaves) {
             return true;
         }
-        if (exchange.state.encodingVersion < 12 || !totalsSuffice(taker)) {
+        if (!totalsSuffice(taker)) {
             return false;
         }
         exchange.overdue.clearWayOf(taker, Long.MAX_VALUE);
@@ -64,7 +64,7 @@ final class ModelFillable {
                 .forEach(maker -> makers.add(new Copy(maker)));
         final Map<ModelAccount, Long> traded = new HashMap<>();
         long filled = 0;
-        long steps = exchange.state.encodingVersion >= 12 ? 4_096 : Long.MAX_VALUE;
+        long steps = 4_096;
         while (filled < taker.leaves && !makers.isEmpty() && steps-- > 0) {
             final Copy maker = makers.get(0);
             if (!ModelState.isWithin(taker.side, maker.order.price, taker.price)
@@ -84,7 +84,7 @@ final class ModelFillable {
             }
             final long quantity = Math.min(maker.visible, taker.leaves - filled);
             filled += quantity;
-            traded.merge(holder(maker.order), quantity, Long::sum);
+            traded.merge(maker.order.account, quantity, Long::sum);
             take(makers, quantity);
         }
         return filled;
@@ -99,18 +99,13 @@ final class ModelFillable {
         final long allowed = order.account
                 .position(order.instrument)
                 .reducible(order)
-                .subtract(Exact.of(traded.getOrDefault(holder(order), 0L)))
+                .subtract(Exact.of(traded.getOrDefault(order.account, 0L)))
                 .max(Exact.of(0))
                 .min(Exact.of(maker.leaves))
                 .longValueExact();
         maker.leaves = allowed;
         maker.visible = Math.min(maker.visible, allowed);
         return allowed > 0;
-    }
-
-    /** Earlier encoding versions count the fills of a whole firm against the position of each of its accounts. */
-    private ModelAccount holder(final ModelOrder order) {
-        return exchange.state.encodingVersion < 10 ? order.account.master : order.account;
     }
 
     private static void take(final List<Copy> makers, final long quantity) {

@@ -40,10 +40,7 @@ final class ModelFirms {
         Rejected.when(
                 d.subAccount() != 0 && (named == null || !present.contains(named)), RejectReason.UNKNOWN_SUB_ACCOUNT);
         Rejected.when(
-                !command.matches(
-                                SetSubAccountDecoder.nameEncodingOffset(),
-                                64,
-                                state.encodingVersion < 9 ? "[ -~]+\0*" : "[^\0]+\0*")
+                !command.matches(SetSubAccountDecoder.nameEncodingOffset(), 64, "[^\0]+\0*")
                         || !AccountNames.isValid(d.name()),
                 RejectReason.INVALID_NAME);
         Rejected.when(
@@ -67,7 +64,7 @@ final class ModelFirms {
         final ModelAccount to = ofFirm(master, d.toAccount());
         Rejected.when(!state.assets.containsKey(d.assetId()), RejectReason.UNKNOWN_ASSET);
         Rejected.when(d.amount() <= 0 || from == to, RejectReason.INVALID_AMOUNT);
-        Rejected.when(from.blocked || state.encodingVersion >= 9 && to.blocked, RejectReason.ACCOUNT_BLOCKED);
+        Rejected.when(from.blocked || to.blocked, RejectReason.ACCOUNT_BLOCKED);
         final BigInteger amount = Exact.of(d.amount());
         if (state.encodingVersion >= 14 && !state.available(from, d.assetId()).equals(amount)) {
             exchange.assets.checkDecimals(d.assetId(), d.amount());

@@ -20,11 +20,11 @@ final class ModelFrames {
 
     private long position;
 
-    void beginCommand(final int encodingVersion) {
+    void beginCommand(final boolean packs) {
         if (!isInGroup || !hasRoom(ROOM_FOR_COMMAND)) {
             endFrame();
         }
-        isPacked = encodingVersion >= 11;
+        isPacked = packs;
     }
 
     void add(final byte[] event) {

@@ -36,7 +36,7 @@ final class ModelFunds {
         Rejected.when(d.amount() <= 0, RejectReason.INVALID_AMOUNT);
         final PrincipalKey id = idOf(d.depositId());
         Rejected.when(id.equals(PrincipalKey.NONE), RejectReason.MALFORMED);
-        final boolean isLong = command.isLongForm(d, state);
+        final boolean isLong = command.isLongForm(d);
         final String reference = isLong ? command.readable(DepositDecoder.referenceEncodingOffset(), 280) : "";
         final String label = isLong ? command.readable(DepositDecoder.labelEncodingOffset(), 64) : "";
         final long checked =
@@ -58,7 +58,7 @@ final class ModelFunds {
         Rejected.when(!state.assets.containsKey(d.assetId()), RejectReason.UNKNOWN_ASSET);
         Rejected.when(d.amount() == 0 || d.amount() == Long.MIN_VALUE, RejectReason.INVALID_AMOUNT);
         Rejected.when(!command.isPrintable(AdjustBalanceDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        final boolean isLong = command.isLongForm(d, state);
+        final boolean isLong = command.isLongForm(d);
         final String reference = isLong ? command.readable(AdjustBalanceDecoder.referenceEncodingOffset(), 280) : "";
         final PrincipalKey id = isLong ? idOf(d.adjustmentId()) : PrincipalKey.NONE;
         final long checked = checkId(id, isLong ? d.checkedSequence() : 0);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Models the commands for all markets from encoding version 12 on, and the effect of a general halt on other commands.
+ * Models the commands for all markets, and the effect of a general halt on other commands.
  */
 final class ModelGeneralHalt {
     private final ModelExchange exchange;

@@ -27,8 +27,7 @@ final class ModelGroups {
     }
 
     boolean isGroup(final ModelCommand message) {
-        return exchange.state.encodingVersion >= 11
-                && message.schemaId == CommandGroupDecoder.SCHEMA_ID
+        return message.schemaId == CommandGroupDecoder.SCHEMA_ID
                 && message.templateId == CommandGroupDecoder.TEMPLATE_ID
                 && message.blockLength >= CommandGroupDecoder.BLOCK_LENGTH
                 && message.blockLength <= message.bytes.length - ModelCommand.BLOCK;

@@ -20,7 +20,7 @@ final class ModelListings {
     }
 
     void onCreated(final ModelInstrument instrument, final ModelCommand command, final CreateInstrumentDecoder d) {
-        final boolean isLong = command.isLongForm(d, state);
+        final boolean isLong = command.isLongForm(d);
         final long auction = isLong ? d.openingAuctionNs() : 0;
         if (isLong && d.minNotional() > instrument.minNotional) {
             instrument.minNotional = d.minNotional();

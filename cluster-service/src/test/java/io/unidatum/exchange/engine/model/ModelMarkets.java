@@ -35,8 +35,6 @@ final class ModelMarkets {
                 status == InstrumentStatus.NULL_VAL || status == InstrumentStatus.SBE_UNKNOWN,
                 RejectReason.UNKNOWN_ENUM_VALUE);
         final long duration = d.durationNs() == SetInstrumentStatusDecoder.durationNsNullValue() ? 0 : d.durationNs();
-        final boolean plain = status == InstrumentStatus.OPEN || status == InstrumentStatus.HALTED;
-        Rejected.when(state.encodingVersion < 2 && (!plain || duration != 0), RejectReason.UNSUPPORTED);
         Rejected.when(
                 !command.isPrintable(SetInstrumentStatusDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
         final boolean timed = status == InstrumentStatus.HALTED || status == InstrumentStatus.AUCTION;
@@ -46,20 +44,16 @@ final class ModelMarkets {
         if (status == InstrumentStatus.OPEN || status == InstrumentStatus.POST_ONLY) {
             chosen.forEach(ModelPurges::checkNotPurging);
         }
-        if (state.encodingVersion >= 12 && d.instrumentId() == 0) {
+        if (d.instrumentId() == 0) {
             exchange.generalHalt.onSetAll(status, duration, d.reason());
             return;
         }
-        if (state.encodingVersion >= 12 && status == InstrumentStatus.HALTED) {
+        if (status == InstrumentStatus.HALTED) {
             exchange.generalHalt.onHaltOne(chosen.get(0), duration, d.reason());
             return;
         }
-        final List<ModelInstrument> able =
-                chosen.stream().filter(i -> mayBecome(i, status)).toList();
-        Rejected.when(able.isEmpty() && !chosen.isEmpty(), RejectReason.BOOK_CROSSED);
-        for (final ModelInstrument instrument : able) {
-            set(instrument, status, duration, d.reason());
-        }
+        Rejected.when(!mayBecome(chosen.get(0), status), RejectReason.BOOK_CROSSED);
+        set(chosen.get(0), status, duration, d.reason());
     }
 
     boolean mayBecome(final ModelInstrument instrument, final InstrumentStatus status) {
@@ -120,7 +114,7 @@ final class ModelMarkets {
 
     private InstrumentStatus toPublish(final ModelInstrument instrument) {
         final boolean refuses = instrument.isClosedByPurge || exchange.retention.isSuspended();
-        return state.encodingVersion >= 12 && refuses && instrument.status != InstrumentStatus.HALTED
+        return refuses && instrument.status != InstrumentStatus.HALTED
                 ? InstrumentStatus.CANCEL_ONLY
                 : instrument.status;
     }
@@ -166,7 +160,7 @@ final class ModelMarkets {
         if (opens && instrument.status == InstrumentStatus.AUCTION) {
             prices = auction.uncross(instrument);
         } else if (opens) {
-            auction.leave(instrument, state.resting(instrument));
+            auction.leave(instrument);
         }
         instrument.status = status;
         instrument.until = until;

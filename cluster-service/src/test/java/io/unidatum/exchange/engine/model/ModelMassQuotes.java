@@ -33,7 +33,7 @@ final class ModelMassQuotes {
     void onMassQuote(final ModelCommand command) {
         final MassQuoteDecoder d = command.read(new MassQuoteDecoder());
         final ModelAccount account = rules.customer(command.account);
-        final boolean skips = state.encodingVersion >= 11 && d.flags().skipCrossing();
+        final boolean skips = d.flags().skipCrossing();
         if (d.quotes().count() > 0 && !skips) {
             exchange.retention.checkNotSuspended();
         }
@@ -42,7 +42,7 @@ final class ModelMassQuotes {
         final int flags = d.flags().getRaw();
         Rejected.when(
                 state.prevention(d.selfTradePreventionRaw()) == SelfTradePrevention.SBE_UNKNOWN
-                        || (flags & ~(state.encodingVersion < 11 ? 1 : 0b110_0000_0001)) != 0,
+                        || (flags & ~0b110_0000_0001) != 0,
                 RejectReason.UNKNOWN_ENUM_VALUE);
         final boolean postOnly = d.flags().postOnly() || skips;
         final SelfTradePrevention prevention = ModelNewOrders.prevention(state.prevention(d.selfTradePreventionRaw()));
@@ -66,7 +66,6 @@ final class ModelMassQuotes {
         checkShape(quotes);
         final List<ModelOrder> present = state.orders(
                         o -> o.account == account && o.instrument == instrument && o.massQuote)
-                .filter(o -> state.encodingVersion >= 13 || !command.spares(o, state))
                 .toList();
         Rejected.when(
                 !present.isEmpty() && present.stream().allMatch(o -> command.spares(o, state)),
@@ -130,9 +129,7 @@ final class ModelMassQuotes {
         present.stream().filter(o -> o.key != key).forEach(o -> more.merge(o.heldAsset(), o.hold(), BigInteger::add));
         more.forEach((asset, need) -> exchange.spending.check(key, asset, need));
         kept.keySet().forEach(o -> o.key = key);
-        if (state.encodingVersion >= 11) {
-            kept.forEach((order, quote) -> order.connectionId = quote.connectionId);
-        }
+        kept.forEach((order, quote) -> order.connectionId = quote.connectionId);
         account.countOrder(state.time);
     }
 

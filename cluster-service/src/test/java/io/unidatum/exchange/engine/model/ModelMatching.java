@@ -80,7 +80,7 @@ final class ModelMatching {
 
     private void stopAtCollar(final ModelOrder order) {
         final boolean isPartlyFilledEntry = exchange.lists.exitOf(order) != null && order.leaves < order.quantity;
-        if (state.encodingVersion < 9 || !order.isWaitingType() || isPartlyFilledEntry && order.isMarketType()) {
+        if (!order.isWaitingType() || isPartlyFilledEntry && order.isMarketType()) {
             cancel(order, CancelReason.PRICE_COLLAR);
         } else {
             order.interrupted = true;
@@ -205,7 +205,7 @@ final class ModelMatching {
                         .min(takerFee);
         final BigInteger makerFee = maker.fill(notional, quantity, true).subtract(rebate);
         maker.rebate = maker.rebate.add(rebate);
-        if (!auction && state.encodingVersion >= 10) {
+        if (!auction) {
             exchange.makers.onFill(maker, quantity);
         }
         settle(maker, quantity, notional, makerFee);
@@ -220,10 +220,6 @@ final class ModelMatching {
         prices.add(price);
         final ModelOrder makersStop = shrinkStop(maker, quantity);
         final ModelOrder takersStop = shrinkStop(taker, quantity);
-        if (!auction && state.encodingVersion < 10) {
-            // These versions decide whether the maker is a quote after its last fill has detached it from its stop.
-            exchange.makers.onFill(maker, quantity);
-        }
         final ModelOrder makersPartner = makersStop == null ? unlink(maker) : null;
         final ModelOrder takersPartner = takersStop == null ? unlink(taker) : null;
         endIfFilled(maker);
@@ -282,9 +278,7 @@ final class ModelMatching {
         exchange.spending.spend(order.key, order.heldAsset(), order.isBuy() ? notional.add(fee) : base);
         order.account.add(order.instrument.base, order.isBuy() ? base : base.negate());
         order.account.add(order.instrument.quote, (order.isBuy() ? notional.negate() : notional).subtract(fee));
-        if (state.encodingVersion > 1) {
-            order.account.position(order.instrument).fill(order.side, quantity, notional);
-        }
+        order.account.position(order.instrument).fill(order.side, quantity, notional);
     }
 
     /** Reduces a resting order's visible quantity after a fill. An iceberg refills at the back of the queue. */

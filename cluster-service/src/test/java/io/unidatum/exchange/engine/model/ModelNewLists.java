@@ -82,7 +82,7 @@ final class ModelNewLists {
         }
         if (isPaid) {
             legs.forEach(exit -> exit.key = 0);
-            legs.forEach(exit -> exit.exemptKey = state.encodingVersion < 9 ? 0 : command.actor);
+            legs.forEach(exit -> exit.exemptKey = command.actor);
         } else {
             needs.merge(
                     lead.heldAsset(), lead.need().max(legs.get(legs.size() - 1).need()), BigInteger::add);
@@ -151,11 +151,9 @@ final class ModelNewLists {
         rules.checkWorth(exit, exit.price);
         Rejected.when(
                 state.findOpen(exit.account, 0, exit.clientOrderId) != null, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
-        if (state.encodingVersion >= 9) {
-            checkNotTriggeredBy(entry, exit);
-            if (exit.isStop()) {
-                exit.preventSelfTradesAsStopLoss();
-            }
+        checkNotTriggeredBy(entry, exit);
+        if (exit.isStop()) {
+            exit.preventSelfTradesAsStopLoss();
         }
         if (exit.isMarketType()) {
             final BigInteger protection =

@@ -178,7 +178,6 @@ final class ModelNewOrders {
         final boolean waitsForMarket =
                 type == OrderType.STOP || type == OrderType.TAKE_PROFIT || type == OrderType.TRAILING_STOP;
         final boolean limitLike = WITH_PRICE.contains(type);
-        Rejected.when(state.encodingVersion < 2 && isNew(d), RejectReason.UNSUPPORTED);
         Rejected.when(type == OrderType.MARKET && !ends, RejectReason.UNSUPPORTED);
         Rejected.when(d.flags().postOnly() && (!limitLike || ends), RejectReason.UNSUPPORTED);
         final boolean mayEnd = state.encodingVersion >= 14 && type != OrderType.TAKE_PROFIT;
@@ -191,14 +190,6 @@ final class ModelNewOrders {
         Rejected.when(
                 type == OrderType.MARKET && timeInForce == TimeInForce.FOK && d.quoteAmount() != 0,
                 RejectReason.UNSUPPORTED);
-    }
-
-    private boolean isNew(final NewOrderDecoder d) {
-        final boolean newKind = d.orderType() != OrderType.LIMIT && d.orderType() != OrderType.MARKET
-                || d.timeInForce() != TimeInForce.GTC && d.timeInForce() != TimeInForce.IOC
-                || prevention(state.prevention(d.selfTradePreventionRaw())) != SelfTradePrevention.CANCEL_NEWEST;
-        final long fields = d.stopPrice() | d.displayQuantity() | d.expireTime() | d.quoteAmount() | offset(d);
-        return newKind || (fields | rate(d) | d.flags().getRaw()) != 0;
     }
 
     private static long offset(final NewOrderDecoder d) {

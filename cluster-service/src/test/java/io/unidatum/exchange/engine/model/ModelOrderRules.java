@@ -65,10 +65,7 @@ final class ModelOrderRules {
     }
 
     private int knownFlags() {
-        if (state.encodingVersion >= 9) {
-            return state.encodingVersion >= 14 ? 0b1000_0110_1011 : 0b110_1011;
-        }
-        return state.encodingVersion >= 7 ? 0b1011 : 0b11;
+        return state.encodingVersion >= 14 ? 0b1000_0110_1011 : 0b110_1011;
     }
 
     /** Whether an iceberg needs at most 100 slices. */
@@ -104,9 +101,7 @@ final class ModelOrderRules {
     void checkWorth(final ModelOrder order, final long price, final long minNotional) {
         final BigInteger worth =
                 order.quoteAmount.signum() != 0 ? order.quoteAmount : Exact.notional(price, order.quantity);
-        Rejected.when(
-                state.encodingVersion >= 6 && worth.signum() != 0 && worth.compareTo(Exact.of(minNotional)) < 0,
-                RejectReason.ORDER_TOO_SMALL);
+        Rejected.when(worth.signum() != 0 && worth.compareTo(Exact.of(minNotional)) < 0, RejectReason.ORDER_TOO_SMALL);
     }
 
     void checkExpiry(final TimeInForce timeInForce, final long expireTime) {
@@ -256,8 +251,7 @@ final class ModelOrderRules {
                 };
         final ModelAccount account = state.accounts.get(command.account);
         Rejected.when(
-                state.encodingVersion >= 11
-                        && places
+                places
                         && command.connectionId != 0
                         && account != null
                         && !account.connections.containsKey(command.connectionId),

@@ -33,7 +33,7 @@ final class ModelOverdue {
     /** Removes the overdue orders that the checks of a command would read. */
     void before(final ModelCommand command) {
         final ModelAccount account = state.accounts.get(command.account);
-        if (state.encodingVersion < 12 || account == null || account.id < 1000) {
+        if (account == null || account.id < 1000) {
             return;
         }
         exchange.writer.begin(null);
@@ -82,9 +82,6 @@ final class ModelOverdue {
     }
 
     void clearCrossing(final ModelInstrument instrument) {
-        if (state.encodingVersion < 12) {
-            return;
-        }
         if (state.isCrossed(instrument)) {
             final long bid = state.best(instrument, Side.BUY).price;
             final long ask = state.best(instrument, Side.SELL).price;
@@ -181,7 +178,7 @@ final class ModelOverdue {
     }
 
     private List<ModelOrder> makers(final ModelInstrument instrument, final Side side, final long limit) {
-        if (state.encodingVersion < 12 || !instrument.isTrading() || instrument.isClosedByPurge) {
+        if (!instrument.isTrading() || instrument.isClosedByPurge) {
             return List.of();
         }
         return state.book(instrument, ModelState.opposite(side)).stream()
@@ -205,9 +202,6 @@ final class ModelOverdue {
     }
 
     private Optional<ModelOrder> firstAffecting(final ModelOrder order) {
-        if (state.encodingVersion < 12) {
-            return Optional.empty();
-        }
         final ModelOrder exit = exchange.lists.exitOf(order);
         return Stream.of(order.firstLeg(), order.firstLeg().partner, exit, exit == null ? null : exit.partner)
                 .filter(Objects::nonNull)

@@ -42,7 +42,7 @@ final class ModelPurges {
     }
 
     boolean needsPurge(final int orders) {
-        return state.encodingVersion >= 11 && orders > threshold;
+        return orders > threshold;
     }
 
     void begin(final ModelInstrument instrument, final boolean closes) {
@@ -50,15 +50,6 @@ final class ModelPurges {
         if (!instrument.isPurging) {
             instrument.isPurging = true;
             turns.add(instrument);
-        }
-    }
-
-    void reopenExpiringMarkets() {
-        for (final ModelInstrument instrument : turns) {
-            if (instrument.purgedSides.isEmpty()) {
-                instrument.isClosedByPurge = false;
-                exchange.triggers.resume(instrument);
-            }
         }
     }
 

@@ -20,7 +20,7 @@ final class ModelQuoteAmount {
         final BigInteger max = Exact.of(order.instrument.maxQuantity / lot);
         BigInteger left = maxNotional(order);
         BigInteger lots = BigInteger.ZERO;
-        long orders = state.encodingVersion >= 12 ? 4_096 : Long.MAX_VALUE;
+        long orders = 4_096;
         for (final ModelOrder maker : state.book(order.instrument, Side.SELL)) {
             if (maker.price > order.price || orders-- == 0) {
                 break;

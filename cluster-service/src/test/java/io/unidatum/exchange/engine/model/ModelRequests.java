@@ -93,7 +93,7 @@ final class ModelRequests {
                 || command.templateId == MassQuoteDecoder.TEMPLATE_ID && isProtective(command);
     }
 
-    /** The time until which a request is remembered from encoding version 12 on. */
+    /** The time until which a request is remembered. */
     long rememberUntil(final ModelCommand command, final long now, final Capacity limits) {
         if (command.hasWindow()) {
             return Math.max(now, command.deadline()) + 25 * ModelState.SECOND;
@@ -111,9 +111,9 @@ final class ModelRequests {
     }
 
     /** Returns the capacity in which to store a request, or null if none is available. */
-    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits, final int version) {
+    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits) {
         final long unreserved = limits.requests() - limits.reserve(Resource.REQUESTS);
-        final long commonSize = version >= 12 ? limits.requests() / 2 : unreserved;
+        final long commonSize = limits.requests() / 2;
         final long headroom = isProtective(command) ? limits.requests() / 4 : 0;
         final Room common = new Room(null);
         if (count(common) < commonSize + headroom

@@ -75,7 +75,7 @@ final class ModelSenders {
         sender.epoch = Math.max(exchange.state.time, byEpoch.isEmpty() ? 0 : byEpoch.lastKey() + 1);
         final List<Sender> all = new ArrayList<>(byEpoch.values());
         all.add(sender);
-        final boolean hasReserve = sender.account != 0 && exchange.state.encodingVersion >= 12;
+        final boolean hasReserve = sender.account != 0;
         List<Sender> kept = keptWith(sender, all, 16_384, 262_144, hasReserve ? ABANDONED : IDLE);
         if (kept == null && hasReserve) {
             kept = keptWith(sender, all, 1_024, 262_144 + 131_072, IDLE);

@@ -33,9 +33,7 @@ final class ModelSideCapacity {
                 .map(other -> Exact.of(before.get(other)))
                 .reduce(BigInteger.ZERO, BigInteger::add);
         final boolean grows = total(order, false).add(more).compareTo(earlier) > 0;
-        Rejected.when(
-                !admits(order, more, isCheap, grows),
-                state.encodingVersion >= 12 ? RejectReason.BOOK_SIDE_FULL : RejectReason.QUANTITY_TOO_LARGE);
+        Rejected.when(!admits(order, more, isCheap, grows), RejectReason.BOOK_SIDE_FULL);
     }
 
     /** Whether a triggered order that cannot rest may enter the book of an auction. */
@@ -55,7 +53,7 @@ final class ModelSideCapacity {
         final long lot = order.instrument.lot;
         final long capacity = Long.MAX_VALUE / lot;
         final long lots = total(order, false).add(more).longValueExact() / lot;
-        if (state.encodingVersion < 12 || lots <= capacity / 2) {
+        if (lots <= capacity / 2) {
             return true;
         }
         final long free = capacity - lots;

@@ -64,164 +64,135 @@ final class ModelSnapshot {
     /** Encodes the state and appends the given messages. */
     List<ModelMessage> write(final MessageEncoderFlyweight capacity, final Stream<MessageEncoderFlyweight> last) {
         header();
-        if (state.encodingVersion >= 10) {
-            add(capacity, capacity.sbeBlockLength());
-        }
-        state.feeTiers.forEach((tier, rates) -> add(
-                next(new FeeTierStateEncoder())
-                        .feeTier(tier.shortValue())
-                        .makerRate(rates[0])
-                        .takerRate(rates[1]),
-                FeeTierStateEncoder.BLOCK_LENGTH));
+        add(capacity);
+        state.feeTiers.forEach((tier, rates) -> add(next(new FeeTierStateEncoder())
+                .feeTier(tier.shortValue())
+                .makerRate(rates[0])
+                .takerRate(rates[1])));
         state.descriptions.forEach(this::asset);
         state.instruments.values().forEach(this::instrument);
         state.accounts.values().forEach(this::account);
         state.accounts.values().forEach(this::balances);
         state.instruments.values().forEach(this::orders);
-        if (state.encodingVersion > 1) {
-            state.accounts.values().forEach(this::positions);
-            state.accounts.values().forEach(this::connections);
-        }
-        if (state.encodingVersion > 2) {
-            withdrawals();
-            retention();
-        }
+        state.accounts.values().forEach(this::positions);
+        state.accounts.values().forEach(this::connections);
+        withdrawals();
+        retention();
         spending();
         state.orders(o -> o.listType != null)
                 .sorted(Comparator.comparingLong(o -> o.account.id))
-                .forEach(o -> add(
-                        next(new ListedOrderStateEncoder())
-                                .orderId(o.id)
-                                .listId(o.listId)
-                                .promisedQuantity(o.promised)
-                                .listType(o.listType)
-                                .listSize((short) o.listSize)
-                                .clientListId(o.clientListId)
-                                .exemptKey(o.exemptKey),
-                        ListedOrderStateEncoder.BLOCK_LENGTH));
-        last.forEach(message -> add(message, message.sbeBlockLength()));
+                .forEach(o -> add(next(new ListedOrderStateEncoder())
+                        .orderId(o.id)
+                        .listId(o.listId)
+                        .promisedQuantity(o.promised)
+                        .listType(o.listType)
+                        .listSize((short) o.listSize)
+                        .clientListId(o.clientListId)
+                        .exemptKey(o.exemptKey)));
+        last.forEach(this::add);
         return messages;
     }
 
     private void spending() {
         spending.limits.values().forEach(own -> own.values()
-                .forEach(limit -> add(
-                        next(new SpendingLimitStateEncoder())
-                                .apiKeyId(limit.key)
-                                .amount(limit.amount)
-                                .spent(limit.spent.longValueExact())
-                                .reserved(spending.reserved(limit).longValueExact())
-                                .resetTime(limit.resetTime)
-                                .assetId(limit.asset)
-                                .period(limit.period),
-                        SpendingLimitStateEncoder.BLOCK_LENGTH)));
+                .forEach(limit -> add(next(new SpendingLimitStateEncoder())
+                        .apiKeyId(limit.key)
+                        .amount(limit.amount)
+                        .spent(limit.spent.longValueExact())
+                        .reserved(spending.reserved(limit).longValueExact())
+                        .resetTime(limit.resetTime)
+                        .assetId(limit.asset)
+                        .period(limit.period))));
         state.orders(o -> o.key != 0)
                 .sorted(Comparator.comparingLong(o -> o.account.id))
-                .forEach(o -> add(
-                        next(new ChargedOrderStateEncoder()).orderId(o.id).apiKeyId(o.key),
-                        ChargedOrderStateEncoder.BLOCK_LENGTH));
+                .forEach(o ->
+                        add(next(new ChargedOrderStateEncoder()).orderId(o.id).apiKeyId(o.key)));
     }
 
     private void retention() {
-        add(
-                next(new RetentionStateEncoder())
-                        .floorSequence(retention.floor.sequence())
-                        .floorPosition(retention.floor.position())
-                        .marginNs(retention.margin)
-                        .scarceMembers((short) retention.scarceMembers),
-                RetentionStateEncoder.BLOCK_LENGTH);
-        retention.consumers.forEach((name, point) -> add(
-                next(new ConsumerStateEncoder())
-                        .consumer(name)
-                        .sequence(point.sequence())
-                        .position(point.position()),
-                ConsumerStateEncoder.BLOCK_LENGTH));
-        retention.checkpoints.forEach(c -> add(
-                next(new JournalCheckpointStateEncoder())
-                        .time(c.time())
-                        .sequence(c.sequence())
-                        .position(c.position()),
-                JournalCheckpointStateEncoder.BLOCK_LENGTH));
-        retention.scarce.forEach(member -> add(
-                next(new JournalSpaceStateEncoder())
-                        .memberId(member.shortValue())
-                        .state(SpaceState.SCARCE),
-                JournalSpaceStateEncoder.BLOCK_LENGTH));
+        add(next(new RetentionStateEncoder())
+                .floorSequence(retention.floor.sequence())
+                .floorPosition(retention.floor.position())
+                .marginNs(retention.margin)
+                .scarceMembers((short) retention.scarceMembers));
+        retention.consumers.forEach((name, point) -> add(next(new ConsumerStateEncoder())
+                .consumer(name)
+                .sequence(point.sequence())
+                .position(point.position())));
+        retention.checkpoints.forEach(c -> add(next(new JournalCheckpointStateEncoder())
+                .time(c.time())
+                .sequence(c.sequence())
+                .position(c.position())));
+        retention.scarce.forEach(member -> add(next(new JournalSpaceStateEncoder())
+                .memberId(member.shortValue())
+                .state(SpaceState.SCARCE)));
     }
 
     private void header() {
-        add(
-                next(new SnapshotHeaderEncoder())
-                        .snapshotVersion(snapshotVersion())
-                        .encodingVersion(state.encodingVersion)
-                        .initialised(state.initialised ? BooleanType.TRUE : BooleanType.FALSE)
-                        .lastSequence(state.lastSequence)
-                        .time(state.time)
-                        .nextOrderId(state.nextOrderId)
-                        .nextTradeId(state.nextTradeId)
-                        .clusterName(state.clusterName),
-                SnapshotHeaderEncoder.BLOCK_LENGTH);
+        add(next(new SnapshotHeaderEncoder())
+                .snapshotVersion(snapshotVersion())
+                .encodingVersion(state.encodingVersion)
+                .initialised(state.initialised ? BooleanType.TRUE : BooleanType.FALSE)
+                .lastSequence(state.lastSequence)
+                .time(state.time)
+                .nextOrderId(state.nextOrderId)
+                .nextTradeId(state.nextTradeId)
+                .clusterName(state.clusterName));
     }
 
     private void asset(final int id, final ModelAssets.Description description) {
-        add(
-                next(new AssetStateEncoder())
-                        .assetId(id)
-                        .name(state.assets.get(id))
-                        .displayName(description.displayName())
-                        .scale(description.scale())
-                        .decimals((short) description.decimals()),
-                AssetStateEncoder.displayNameEncodingOffset());
+        add(next(new AssetStateEncoder())
+                .assetId(id)
+                .name(state.assets.get(id))
+                .displayName(description.displayName())
+                .scale(description.scale())
+                .decimals((short) description.decimals()));
     }
 
     private void instrument(final ModelInstrument i) {
-        add(
-                next(new InstrumentStateEncoder())
-                        .instrumentId(i.id)
-                        .symbol(i.symbol)
-                        .baseAsset(i.base)
-                        .quoteAsset(i.quote)
-                        .tickSize(i.tick)
-                        .lotSize(i.lot)
-                        .maxOrderQuantity(i.maxQuantity)
-                        .protectionBand(i.band)
-                        .status(i.publishedStatus)
-                        .ownStatus(i.status)
-                        .instrumentSequence(i.sequence)
-                        .lastPrice(i.lastPrice)
-                        .referencePrice(i.reference)
-                        .statusUntil(i.until)
-                        .haltDurationNs(i.haltDuration)
-                        .auctionDurationNs(i.auctionDuration)
-                        .collar(i.collar)
-                        .minNotional(i.minNotional)
-                        .listing(i.listing)
-                        .openingAuctionNs(i.openingAuction)
-                        .statusAfterHalt(i.statusAfterHalt == null ? InstrumentStatus.NULL_VAL : i.statusAfterHalt)
-                        .durationAfterHaltNs(i.durationAfterHalt)
-                        .keepsStatus(i.keepsStatus ? BooleanType.TRUE : BooleanType.FALSE),
-                InstrumentStateEncoder.statusUntilEncodingOffset());
+        add(next(new InstrumentStateEncoder())
+                .instrumentId(i.id)
+                .symbol(i.symbol)
+                .baseAsset(i.base)
+                .quoteAsset(i.quote)
+                .tickSize(i.tick)
+                .lotSize(i.lot)
+                .maxOrderQuantity(i.maxQuantity)
+                .protectionBand(i.band)
+                .status(i.publishedStatus)
+                .ownStatus(i.status)
+                .instrumentSequence(i.sequence)
+                .lastPrice(i.lastPrice)
+                .referencePrice(i.reference)
+                .statusUntil(i.until)
+                .haltDurationNs(i.haltDuration)
+                .auctionDurationNs(i.auctionDuration)
+                .collar(i.collar)
+                .minNotional(i.minNotional)
+                .listing(i.listing)
+                .openingAuctionNs(i.openingAuction)
+                .statusAfterHalt(i.statusAfterHalt == null ? InstrumentStatus.NULL_VAL : i.statusAfterHalt)
+                .durationAfterHaltNs(i.durationAfterHalt)
+                .keepsStatus(i.keepsStatus ? BooleanType.TRUE : BooleanType.FALSE));
     }
 
     private void account(final ModelAccount a) {
-        add(
-                next(new AccountStateEncoder())
-                        .account(a.id)
-                        .accountSequence(a.sequence)
-                        .status(a.status())
-                        .feeTier((short) a.feeTier)
-                        .maxOpenOrders(a.maxOpenOrders)
-                        .maxOrdersPerSecond(a.maxOrdersPerSecond)
-                        .rateWindowStart(a.windowStart)
-                        .rateWindowCount(a.windowCount)
-                        .maxOrderQuantity(a.limits.quantity())
-                        .maxOrderNotional(a.limits.notional())
-                        .maxPosition(a.limits.position())
-                        .deadManTimeout(a.deadManTimeout)
-                        .deadManDeadline(a.deadManDeadline)
-                        .masterAccount(a.master == a ? 0 : a.master.id)
-                        .name(a.name),
-                AccountStateEncoder.maxOrderQuantityEncodingOffset());
+        add(next(new AccountStateEncoder())
+                .account(a.id)
+                .accountSequence(a.sequence)
+                .status(a.status())
+                .feeTier((short) a.feeTier)
+                .maxOpenOrders(a.maxOpenOrders)
+                .maxOrdersPerSecond(a.maxOrdersPerSecond)
+                .rateWindowStart(a.windowStart)
+                .rateWindowCount(a.windowCount)
+                .maxOrderQuantity(a.limits.quantity())
+                .maxOrderNotional(a.limits.notional())
+                .maxPosition(a.limits.position())
+                .deadManTimeout(a.deadManTimeout)
+                .deadManDeadline(a.deadManDeadline)
+                .masterAccount(a.master == a ? 0 : a.master.id)
+                .name(a.name));
     }
 
     private void balances(final ModelAccount account) {
@@ -229,13 +200,11 @@ final class ModelSnapshot {
             final BigInteger held = state.held(account, asset);
             final BigInteger available = account.total(asset).subtract(held);
             if (available.signum() != 0 || held.signum() != 0) {
-                add(
-                        next(new BalanceStateEncoder())
-                                .account(account.id)
-                                .assetId(asset)
-                                .available(available.longValueExact())
-                                .held(held.longValueExact()),
-                        BalanceStateEncoder.BLOCK_LENGTH);
+                add(next(new BalanceStateEncoder())
+                        .account(account.id)
+                        .assetId(asset)
+                        .available(available.longValueExact())
+                        .held(held.longValueExact()));
             }
         }
     }
@@ -293,7 +262,7 @@ final class ModelSnapshot {
                 .keepOnDisconnect(o.keepOnDisconnect)
                 .interrupted(o.interrupted)
                 .standby(o.standby);
-        add(e, OrderStateEncoder.placeEncodingOffset());
+        add(e);
     }
 
     private void positions(final ModelAccount account) {
@@ -306,67 +275,55 @@ final class ModelSnapshot {
         for (final long id : instruments) {
             final ModelPosition position = account.positions.getOrDefault(id, new ModelPosition());
             final ModelLimits limits = account.ownLimits.getOrDefault(id, ModelLimits.NONE);
-            add(
-                    next(new PositionStateEncoder())
-                            .account(account.id)
-                            .instrumentId(id)
-                            .quantity(position.quantity.longValueExact())
-                            .cost(position.cost.longValueExact())
-                            .realised(position.realised.longValueExact())
-                            .hasLimits(account.ownLimits.containsKey(id) ? BooleanType.TRUE : BooleanType.FALSE)
-                            .maxOrderQuantity(limits.quantity())
-                            .maxOrderNotional(limits.notional())
-                            .maxPosition(limits.position()),
-                    PositionStateEncoder.BLOCK_LENGTH);
+            add(next(new PositionStateEncoder())
+                    .account(account.id)
+                    .instrumentId(id)
+                    .quantity(position.quantity.longValueExact())
+                    .cost(position.cost.longValueExact())
+                    .realised(position.realised.longValueExact())
+                    .hasLimits(account.ownLimits.containsKey(id) ? BooleanType.TRUE : BooleanType.FALSE)
+                    .maxOrderQuantity(limits.quantity())
+                    .maxOrderNotional(limits.notional())
+                    .maxPosition(limits.position()));
         }
     }
 
     private void connections(final ModelAccount account) {
         account.connections
                 .values()
-                .forEach(c -> add(
-                        next(new OpenConnectionStateEncoder())
-                                .account(account.id)
-                                .connectionId(c.id)
-                                .sessionId(c.sessionId)
-                                .gracePeriodNs(c.gracePeriod)
-                                .deadline(c.deadline)
-                                .clusterSessionId(c.clusterSessionId),
-                        OpenConnectionStateEncoder.BLOCK_LENGTH));
+                .forEach(c -> add(next(new OpenConnectionStateEncoder())
+                        .account(account.id)
+                        .connectionId(c.id)
+                        .sessionId(c.sessionId)
+                        .gracePeriodNs(c.gracePeriod)
+                        .deadline(c.deadline)
+                        .clusterSessionId(c.clusterSessionId)));
     }
 
     private void withdrawals() {
-        state.withdrawalRules.forEach((asset, rules) -> add(
-                next(new WithdrawalRulesStateEncoder())
-                        .assetId(asset)
-                        .fee(rules.fee())
-                        .minimum(rules.minimum())
-                        .dailyLimit(rules.dailyLimit())
-                        .enabled(rules.enabled() ? BooleanType.TRUE : BooleanType.FALSE),
-                WithdrawalRulesStateEncoder.BLOCK_LENGTH));
-        add(
-                next(new WithdrawalCounterStateEncoder()).nextWithdrawalId(state.nextWithdrawalId),
-                WithdrawalCounterStateEncoder.BLOCK_LENGTH);
+        state.withdrawalRules.forEach((asset, rules) -> add(next(new WithdrawalRulesStateEncoder())
+                .assetId(asset)
+                .fee(rules.fee())
+                .minimum(rules.minimum())
+                .dailyLimit(rules.dailyLimit())
+                .enabled(rules.enabled() ? BooleanType.TRUE : BooleanType.FALSE)));
+        add(next(new WithdrawalCounterStateEncoder()).nextWithdrawalId(state.nextWithdrawalId));
         state.withdrawals.stream()
                 .filter(w -> w.isOpen)
-                .forEach(w -> add(
-                        next(new OpenWithdrawalStateEncoder())
-                                .withdrawalId(w.id)
-                                .account(w.account.id)
-                                .assetId(w.asset)
-                                .amount(w.amount)
-                                .fee(w.fee)
-                                .time(w.time)
-                                .address(w.address)
-                                .beneficiary(w.beneficiary),
-                        OpenWithdrawalStateEncoder.BLOCK_LENGTH));
-        sumsOfToday.forEach((account, sums) -> sums.forEach((asset, sum) -> add(
-                next(new WithdrawalDayStateEncoder())
-                        .account(account)
-                        .assetId(asset)
-                        .day(state.time / ModelState.DAY)
-                        .amount(sum.longValueExact()),
-                WithdrawalDayStateEncoder.BLOCK_LENGTH)));
+                .forEach(w -> add(next(new OpenWithdrawalStateEncoder())
+                        .withdrawalId(w.id)
+                        .account(w.account.id)
+                        .assetId(w.asset)
+                        .amount(w.amount)
+                        .fee(w.fee)
+                        .time(w.time)
+                        .address(w.address)
+                        .beneficiary(w.beneficiary)));
+        sumsOfToday.forEach((account, sums) -> sums.forEach((asset, sum) -> add(next(new WithdrawalDayStateEncoder())
+                .account(account)
+                .assetId(asset)
+                .day(state.time / ModelState.DAY)
+                .amount(sum.longValueExact()))));
     }
 
     static <T extends MessageEncoderFlyweight> T next(final T encoder) {
@@ -374,26 +331,14 @@ final class ModelSnapshot {
         return encoder;
     }
 
-    /**
-     * Returns the snapshot version for the active encoding version. Encoding versions 4, 6 and 13 did not change the
-     * snapshot format.
-     */
     private int snapshotVersion() {
-        if (state.encodingVersion >= 14) {
-            return 11;
-        }
-        return state.encodingVersion >= 7
-                ? Math.min(state.encodingVersion, 12) - 2
-                : state.encodingVersion >= 5 ? 4 : Math.min(state.encodingVersion, 3);
+        return state.encodingVersion >= 14 ? 11 : 10;
     }
 
-    /**
-     * Adds a message. Under encoding version 1, its block is truncated to {@code length0}, its length in schema version
-     * 0.
-     */
-    private void add(final MessageEncoderFlyweight encoder, final int length0) {
-        final boolean old = state.encodingVersion == 1;
-        final int length = old ? length0 : knownLength(encoder);
+    private void add(final MessageEncoderFlyweight encoder) {
+        final int length = encoder instanceof InstrumentStateEncoder && state.encodingVersion < 14
+                ? InstrumentStateEncoder.referencePriceEncodingOffset()
+                : encoder.sbeBlockLength();
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + length];
         encoder.buffer().getBytes(0, bytes);
         new MessageHeaderEncoder()
@@ -403,30 +348,5 @@ final class ModelSnapshot {
                 .schemaId(encoder.sbeSchemaId())
                 .version(snapshotVersion() - 1);
         messages.add(new ModelMessage(bytes));
-    }
-
-    private int knownLength(final MessageEncoderFlyweight encoder) {
-        if (encoder instanceof InstrumentStateEncoder && state.encodingVersion < 12) {
-            return InstrumentStateEncoder.ownStatusEncodingOffset();
-        }
-        if (encoder instanceof InstrumentStateEncoder && state.encodingVersion < 14) {
-            return InstrumentStateEncoder.referencePriceEncodingOffset();
-        }
-        if (encoder instanceof AssetStateEncoder && state.encodingVersion < 12) {
-            return AssetStateEncoder.displayNameEncodingOffset();
-        }
-        if (encoder instanceof OpenWithdrawalStateEncoder && state.encodingVersion < 12) {
-            return OpenWithdrawalStateEncoder.beneficiaryEncodingOffset();
-        }
-        if (encoder instanceof AccountStateEncoder && state.encodingVersion < 8) {
-            return AccountStateEncoder.masterAccountEncodingOffset();
-        }
-        if (encoder instanceof ListedOrderStateEncoder && state.encodingVersion < 9) {
-            return ListedOrderStateEncoder.exemptKeyEncodingOffset();
-        }
-        if (encoder instanceof OrderStateEncoder && state.encodingVersion < 11) {
-            return OrderStateEncoder.publicIdEncodingOffset();
-        }
-        return encoder.sbeBlockLength();
     }
 }

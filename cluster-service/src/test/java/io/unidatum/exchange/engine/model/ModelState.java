@@ -115,8 +115,13 @@ final class ModelState {
                 .toList();
     }
 
+    /** Whether the exchange awaits its first SetEncodingVersion. Until then, only that and Genesis are modelled. */
+    boolean isOpening() {
+        return encodingVersion == 1;
+    }
+
     boolean isStopLoss(final ModelOrder order) {
-        return encodingVersion >= 9 && order.isStop() && (order.isShrinking() || order.isExit());
+        return order.isStop() && (order.isShrinking() || order.isExit());
     }
 
     boolean isLastingStop(final ModelOrder order) {
@@ -133,7 +138,7 @@ final class ModelState {
 
     /** Decodes the self-trade prevention mode of a command. */
     SelfTradePrevention prevention(final short code) {
-        return code == 0 && encodingVersion >= 11 ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get(code);
+        return code == 0 ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get(code);
     }
 
     static Side opposite(final Side side) {

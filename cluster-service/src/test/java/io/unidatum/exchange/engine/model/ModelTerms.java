@@ -84,14 +84,11 @@ final class ModelTerms {
     }
 
     private long price(final ModelOrder order, final long tick) {
-        if (state.encodingVersion < 13) {
-            return protection(order, tick);
-        }
         return order.isMarketType() ? rounded(order, order.price, tick, !order.isBuy()) : order.price;
     }
 
     private long stop(final ModelOrder order, final long tick) {
-        if (state.encodingVersion < 13 || order.type != OrderType.TRAILING_STOP) {
+        if (order.type != OrderType.TRAILING_STOP) {
             return order.stop;
         }
         final long lower = rounded(order, order.stop, tick, false);
@@ -102,7 +99,7 @@ final class ModelTerms {
     }
 
     private long peak(final ModelOrder order, final long tick) {
-        return state.encodingVersion < 13 ? order.peak : rounded(order, order.peak, tick, false);
+        return rounded(order, order.peak, tick, false);
     }
 
     /**
@@ -119,20 +116,6 @@ final class ModelTerms {
     private static BigInteger commonTick(final ModelOrder order, final long tick) {
         final BigInteger old = Exact.of(order.instrument.tick);
         return old.multiply(Exact.of(tick)).divide(old.gcd(Exact.of(tick)));
-    }
-
-    /** Moves a conditional market order's price towards its trigger, to the nearest multiple of both ticks. */
-    private static long protection(final ModelOrder order, final long tick) {
-        final boolean isBeyondStop = order.isBuy() ? order.price > order.stop : order.price < order.stop;
-        if (!order.isMarketType()
-                || !order.isWaitingType()
-                || order.rests()
-                || !isBeyondStop
-                || order.stop % tick != 0) {
-            return order.price;
-        }
-        final long common = commonTick(order, tick).longValueExact();
-        return order.stop + (order.price - order.stop) / common * common;
     }
 
     private void movePrices(final ModelOrder order, final long tick) {

@@ -104,10 +104,10 @@ final class ModelTriggers {
         if (instrument.isClosedByPurge) {
             return Optional.empty();
         }
-        if (instrument.status == InstrumentStatus.AUCTION && state.encodingVersion >= 11) {
+        if (instrument.status == InstrumentStatus.AUCTION) {
             return entrants(instrument).stream().filter(this::mayEnter).findFirst();
         }
-        if (!instrument.isTrading() || state.encodingVersion >= 9 && instrument.status != InstrumentStatus.OPEN) {
+        if (instrument.status != InstrumentStatus.OPEN) {
             return Optional.empty();
         }
         final Stream<ModelOrder> served = state.standby(instrument).stream()
@@ -116,17 +116,15 @@ final class ModelTriggers {
         return Stream.concat(served, state.triggered(instrument).stream()).findFirst();
     }
 
-    /** Puts triggered orders into the book of an auction that is about to end, and returns all that were considered. */
-    List<ModelOrder> enterAuction(final ModelInstrument instrument) {
+    /** Puts triggered orders into the book of an auction that is about to end. */
+    void enterAuction(final ModelInstrument instrument) {
         exchange.lists.catchUp();
-        final List<ModelOrder> entrants = entrants(instrument);
-        for (final ModelOrder order : entrants) {
+        for (final ModelOrder order : entrants(instrument)) {
             if (state.orders.contains(order) && mayEnter(order)) {
                 trigger(order);
             }
         }
         exchange.overdue.clearCrossing(instrument);
-        return entrants;
     }
 
     private List<ModelOrder> entrants(final ModelInstrument instrument) {
@@ -152,7 +150,7 @@ final class ModelTriggers {
         } else if (order.isWaitingType()) {
             fire(order);
             exchange.lists.catchUp();
-        } else if (order.isMarketType() && state.encodingVersion >= 9) {
+        } else if (order.isMarketType()) {
             measureBand(order);
         }
         order.place = null;
@@ -183,9 +181,7 @@ final class ModelTriggers {
     private void fire(final ModelOrder order) {
         order.place = null;
         exchange.lists.onExit(order.firstLeg());
-        if (state.encodingVersion >= 6) {
-            exchange.outcome.resume(order);
-        }
+        exchange.outcome.resume(order);
         if (order.isMarketType()) {
             protect(order, order.stop);
         }
@@ -195,9 +191,7 @@ final class ModelTriggers {
             // The triggered leg takes its hold from the other leg, whose cancellation releases the rest.
             order.partner = null;
             limitLeg.partner = null;
-            if (state.encodingVersion >= 6) {
-                exchange.outcome.resume(limitLeg);
-            }
+            exchange.outcome.resume(limitLeg);
             exchange.matching.cancel(limitLeg, CancelReason.OCO);
         }
         exchange.orderEvents.triggered(order);

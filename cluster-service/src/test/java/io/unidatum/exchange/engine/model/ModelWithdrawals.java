@@ -59,7 +59,7 @@ final class ModelWithdrawals {
                 64,
                 StandardCharsets.ISO_8859_1);
         Rejected.when(!address.matches("[A-Za-z0-9]+\0*"), RejectReason.INVALID_ADDRESS);
-        final String beneficiary = command.isLongForm(d, state)
+        final String beneficiary = command.isLongForm(d)
                 ? command.readable(RequestWithdrawalDecoder.beneficiaryEncodingOffset(), 280)
                 : "";
         final ModelAccount account = exchange.rules.customer(command.account);
@@ -107,9 +107,8 @@ final class ModelWithdrawals {
         final long maxNetworkFee = paid ? withdrawal.fee : 0;
         Rejected.when(d.networkFee() < 0 || d.networkFee() > maxNetworkFee, RejectReason.INVALID_AMOUNT);
         Rejected.when(!command.isPrintable(EndWithdrawalDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
-        final String reference = command.isLongForm(d, state)
-                ? command.readable(EndWithdrawalDecoder.referenceEncodingOffset(), 280)
-                : "";
+        final String reference =
+                command.isLongForm(d) ? command.readable(EndWithdrawalDecoder.referenceEncodingOffset(), 280) : "";
         final BigInteger hold = withdrawal.hold();
         withdrawal.isOpen = false;
         if (paid) {

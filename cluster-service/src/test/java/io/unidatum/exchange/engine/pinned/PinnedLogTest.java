@@ -24,17 +24,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that this build makes of each release's logs exactly what the release made of them. */
+/**
+ * Checks that this build makes of each release's logs exactly what the release made of them. {@link PinnedLogRecorder}
+ * records the logs of a new release.
+ */
 class PinnedLogTest {
     /** The commit fc57d9f, which is older than any release, wrote encoding version 2. */
     static List<String> releases() {
         return List.of("fc57d9f", "0.1.0", "0.2.0", "0.2.1", "0.3.0", "0.4.0", "0.5.0", "0.6.0");
+    }
+
+    /** The scenarios are the inputs of 0.6.0's unit tests of older versions. They reach rules that random logs miss. */
+    static Stream<String> files() {
+        return Stream.concat(releases().stream(), Stream.of("0.6.0-scenarios"));
     }
 
     static List<Arguments> features() {
@@ -56,13 +65,13 @@ class PinnedLogTest {
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("files")
     void shouldWriteTheJournalAndTheSnapshotThatTheReleaseWrote(final String release) {
         logsOf(release).forEach(PinnedLogTest::replayFromStart);
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("files")
     void shouldContinueFromTheSnapshotOfTheRelease(final String release) {
         logsOf(release).forEach(PinnedLogTest::replayFromSnapshot);
     }

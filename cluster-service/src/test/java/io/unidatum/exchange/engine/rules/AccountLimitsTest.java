@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class AccountLimitsTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {

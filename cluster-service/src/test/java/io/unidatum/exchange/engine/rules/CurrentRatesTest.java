@@ -26,20 +26,19 @@ class CurrentRatesTest {
     private final MarketFixture market = new MarketFixture();
     private final EngineFixture exchange = market.exchange;
 
-    @ParameterizedTest
-    @CsvSource({"8, 0", "9, 200"})
-    void shouldChargeAddedQuantityFromEncodingVersion9(final int version, final String fee) {
-        promote(version);
+    @Test
+    void shouldChargeAddedQuantity() {
+        rates(0, 0);
         final long parked = market.buy("0.01", "1").orderId();
         rates(1_000, 2_000);
         market.sell("1000", "100");
 
-        assertThat(exchange.amend(TAKER, parked, "100", "1001").fee()).isEqualTo(d(fee));
+        assertThat(exchange.amend(TAKER, parked, "100", "1001").fee()).isEqualTo(d("200"));
     }
 
     @Test
     void shouldKeepTheRatesOfAnOrderThatDoesNotGrow() {
-        promote(9);
+        rates(0, 0);
         exchange.fund(1003, "0", "1000");
         final long order = exchange.limit(1003, BUY, "9", "99").orderId();
         rates(1_000, 2_000);
@@ -53,7 +52,7 @@ class CurrentRatesTest {
     @ParameterizedTest
     @CsvSource({"0, 1000, 0.5", "-500, 1000, 0.45", "3000, -500, 0.05"})
     void shouldLeaveEarlierFillsOfAGrownQuoteAsTheyWere(final int before, final int after, final String fee) {
-        promote(9);
+        rates(0, 0);
         final long funds = market.available(MAKER, USD);
         rates(before, 3_000);
         quote("2");
@@ -69,11 +68,6 @@ class CurrentRatesTest {
         final EngineFixture.Logged buy = exchange.log.get(exchange.log.size() - 1);
         restored.onCommand(buy.time(), buy.key(), new UnsafeBuffer(buy.message()), 0, buy.message().length);
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
-    }
-
-    private void promote(final int version) {
-        accept(exchange.operate(c -> c.setEncodingVersion(version)));
-        rates(0, 0);
     }
 
     private void rates(final int maker, final int taker) {

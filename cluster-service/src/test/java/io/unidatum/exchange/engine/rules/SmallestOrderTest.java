@@ -32,14 +32,7 @@ class SmallestOrderTest {
     }
 
     @Test
-    void shouldBeLeftToGatewaysBeforeVersion6() {
-        accept(exchange.operate(c -> c.setEncodingVersion(5)));
-        accept(limit(ALICE, SELL, "1", "0.00000001"));
-    }
-
-    @Test
     void shouldHoldForOrdersAmendmentsAndQuotes() {
-        accept(exchange.operate(c -> c.setEncodingVersion(6)));
         assertTooSmall(limit(ALICE, SELL, "1", "0.00000999"));
         accept(limit(ALICE, SELL, "1", "0.00001"));
 
@@ -55,7 +48,6 @@ class SmallestOrderTest {
 
     @Test
     void shouldJudgeAMarketOrderByTheBestPrice() {
-        accept(exchange.operate(c -> c.setEncodingVersion(6)));
         accept(limit(BOB, BUY, "20", "0.000001"));
         assertTooSmall(market("9"));
         accept(market("10"));

@@ -11,15 +11,12 @@ import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
-import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
-import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -151,28 +148,6 @@ class TimeInForceTest {
         market.assertRejected(
                 RejectReason.INVALID_TRAILING_OFFSET,
                 send(MAKER, limit(SELL, "1", "90").offset("1")));
-    }
-
-    @Test
-    void shouldBeUnsupportedBeforeItIsSwitchedOn() {
-        final EngineFixture before = EngineFixture.opened();
-        before.fund(MAKER, "100", "100");
-        for (final OrderMessage message : new OrderMessage[] {
-            stop(SELL, "1", "90"),
-            limit(SELL, "1", "90").in(TimeInForce.FOK),
-            limit(SELL, "1", "90").in(TimeInForce.DAY),
-            limit(SELL, "2", "90").showing("1"),
-            limit(SELL, "1", "90").postOnly(),
-            limit(SELL, "1", "90").preventing(SelfTradePrevention.CANCEL_BOTH),
-            limit(SELL, "1", "90").offset("1"),
-            OrderMessage.waiting(OrderType.TAKE_PROFIT, SELL, "1", "90")
-        }) {
-            assertThat(before.trade(MAKER, message).reason()).isEqualTo(RejectReason.UNSUPPORTED);
-        }
-        accept(before.trade(MAKER, limit(SELL, "1", "90")));
-        assertThat(before.trade(MAKER, c -> c.amendStop(1, 0, 0, 5)).reason()).isEqualTo(RejectReason.UNSUPPORTED);
-        assertThat(before.trade(MAKER, OcoMessage.of(SELL, "1", "90", "80")).reason())
-                .isEqualTo(RejectReason.UNSUPPORTED);
     }
 
     private Response send(final long account, final OrderMessage message) {

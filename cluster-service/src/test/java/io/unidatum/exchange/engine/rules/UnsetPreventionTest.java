@@ -22,7 +22,6 @@ import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.sbe.order.MassQuoteEncoder;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -46,15 +45,6 @@ class UnsetPreventionTest {
                         .prevention(state.openOrders.get(id))
                         .name()))
                 .containsExactly("CANCEL_NEWEST", "CANCEL_OLDEST", "CANCEL_NEWEST", "CANCEL_NEWEST", "CANCEL_OLDEST");
-    }
-
-    @Test
-    void shouldBeRejectedInOlderEncodings() {
-        final MarketFixture older = new MarketFixture();
-
-        older.assertRejected(
-                RejectReason.UNKNOWN_ENUM_VALUE,
-                send(older, limit(BUY, "1", "90"), NewOrderEncoder.selfTradePreventionEncodingOffset()));
     }
 
     private static byte[] quote(final Commands commands) {

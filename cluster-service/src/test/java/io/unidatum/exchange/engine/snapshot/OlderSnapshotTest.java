@@ -8,6 +8,7 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.OrderMessage;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * readable.
  */
 class OlderSnapshotTest {
-    private final EngineFixture exchange = EngineFixture.opened();
+    private final EngineFixture exchange = EngineFixture.openedAt(EncodingVersions.FIRST);
 
     @Test
     void shouldWriteEachVersionUntilTheNextIsSwitchedOn() {

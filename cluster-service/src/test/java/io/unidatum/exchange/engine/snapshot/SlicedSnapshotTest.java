@@ -9,6 +9,8 @@ import com.sun.management.ThreadMXBean;
 import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.EngineUnderTest;
+import io.unidatum.exchange.engine.fixture.HistoryOpening;
+import io.unidatum.exchange.engine.fixture.MachineFacts;
 import io.unidatum.exchange.engine.fixture.ModelledExchange;
 import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
 import io.unidatum.exchange.engine.fixture.StepWriter;
@@ -23,6 +25,7 @@ import io.unidatum.exchange.testing.property.Property;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,12 +53,23 @@ class SlicedSnapshotTest {
     void shouldKeepItsVersionWhileLaterOnesAreSwitchedOn() {
         Property.tries(2).check(seeds(), seed -> {
             final Random random = new Random(seed);
-            final ModelledExchange exchange = new ModelledExchange(1);
-            for (int version = 2; version <= EncodingVersions.LAST; version++) {
-                Steps.random(random, 30).forEach(exchange::step);
-                exchange.switchOn(version);
+            final EngineFixture exchange = HistoryOpening.of(1);
+            final StepWriter writer = new StepWriter(new MachineFacts(exchange.machine), exchange.now);
+            for (final int version :
+                    IntStream.rangeClosed(2, EncodingVersions.LAST).toArray()) {
+                for (int i = 0; i < 30; i++) {
+                    final StepWriter.Input input = writer.toSingleInput(Steps.forReaders(random), exchange.now, 0);
+                    if (input.message() != null) {
+                        exchange.send(input.key(), input.message());
+                    }
+                }
+                accept(exchange.operate(c -> c.setEncodingVersion(version)));
             }
-            replayInSlices(exchange.log, random);
+            replayInSlices(
+                    exchange.log.stream()
+                            .map(sent -> new StepWriter.Input(sent.time(), sent.key(), 0, sent.message(), false))
+                            .toList(),
+                    random);
         });
     }
 
@@ -144,7 +158,7 @@ class SlicedSnapshotTest {
     }
 
     private static EngineFixture withBids(final int count) {
-        final EngineFixture exchange = EngineFixture.openedWithEverything();
+        final EngineFixture exchange = EngineFixture.opened();
         exchange.fund(BUYER, "1", "1000000");
         exchange.fund(SELLER, "10", "1");
         for (int i = 0; i < count; i++) {

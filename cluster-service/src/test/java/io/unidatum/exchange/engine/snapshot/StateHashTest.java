@@ -8,7 +8,6 @@ import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.EngineUnderTest;
 import io.unidatum.exchange.engine.fixture.StepWriter;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.common.Side;
 import org.junit.jupiter.api.Test;
@@ -17,16 +16,12 @@ class StateHashTest {
     private final EngineFixture exchange = EngineFixture.opened();
 
     @Test
-    void shouldHashOnlyTheSummaryOfALargeStateOnceThatIsSwitchedOn() {
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS)));
+    void shouldHashOnlyTheSummaryOfALargeState() {
         exchange.fund(1000, "1", "1000000");
         // Each order also adds a remembered request.
         for (int i = 0; i < EngineLimits.MAX_HASHED_ITEMS / 2; i++) {
             exchange.limit(1000, Side.BUY, "1", "10");
         }
-        assertThat(recordHash()).contains("algorithm=" + StateHashes.WHOLE_STATE);
-
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
         assertThat(recordHash()).contains("algorithm=" + StateHashes.SUMMARY);
 
         exchange.pass(60 * EngineFixture.SECOND);

@@ -56,13 +56,12 @@ class CapacityTest {
 
     @Test
     void shouldKeepAllThatAnUpgradedExchangeHolds() {
-        final MarketFixture old = new MarketFixture();
-        accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS)));
+        final MarketFixture old = new MarketFixture(EncodingVersions.LASTING_STOPS);
         accept(old.sell("1", "100"));
         accept(old.sell("1", "101"));
         final Capacity tiny = Capacity.of(resource -> 1);
         refused(RejectReason.UNSUPPORTED, old.exchange.operate(c -> c.setCapacity(tiny)));
-        accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
+        accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED)));
         accept(old.exchange.operate(c -> c.setCapacity(tiny)));
 
         final EngineFixture restored = new EngineFixture();

@@ -51,7 +51,7 @@ class ProgressReporterTest {
 
     @Test
     void shouldReportDuringAVersionSwitchAndAStateHashThatWriteOneEventEach() {
-        final EngineFixture exchange = EngineFixture.opened();
+        final EngineFixture exchange = EngineFixture.openedAt(EncodingVersions.FIRST);
         final ExchangeStateMachine machine = new ExchangeStateMachine(reporter);
         EngineFixture.restore(machine, exchange.snapshot());
         for (int id = 1; id <= 20_000; id++) {

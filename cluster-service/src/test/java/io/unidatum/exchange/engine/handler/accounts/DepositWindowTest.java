@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class DepositWindowTest {
     private static final int WINDOW = 10;
 
-    private final EngineFixture exchange = new MarketFixture().exchange;
+    private final EngineFixture exchange = new MarketFixture(EncodingVersions.LASTING_STOPS).exchange;
 
     @Test
     void shouldCreditEachOfManyDepositsOnceWithinASmallWindow() {
@@ -82,7 +82,7 @@ class DepositWindowTest {
     }
 
     private static void switchOn(final EngineFixture node) {
-        accept(node.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
+        accept(node.operate(c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED)));
         accept(node.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.DEPOSIT_IDS, WINDOW))));
     }
 

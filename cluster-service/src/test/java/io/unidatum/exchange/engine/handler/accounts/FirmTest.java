@@ -31,8 +31,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests firms and their sub-accounts. The maker's firm starts with one sub-account that holds 10 DEC and 1,000 USD. */
 class FirmTest {
@@ -116,7 +114,6 @@ class FirmTest {
     @Test
     void shouldCancelTheOrdersOfEarlierBlocksWhenSafeguardsAreSwitchedOn() {
         final EngineFixture older = new MarketFixture().exchange;
-        accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.CUTOFFS)));
         final long sub = older.trade(MAKER, c -> c.setSubAccount(0, "desk")).orderId();
         accept(older.trade(MAKER, c -> c.transfer(MAKER, sub, DEC, d("2"))));
         accept(older.limit(MAKER, SELL, "1", "100"));
@@ -181,12 +178,9 @@ class FirmTest {
                 exchange.trade(desk, OrderMessage.limit(BUY, "2", "100").reduceOnly()));
     }
 
-    /** Version 9 keeps its wrong result, so that the logs of earlier builds replay unchanged. */
-    @ParameterizedTest
-    @CsvSource({"9, 0", "10, 4"})
-    void shouldFillAgainstAReduceOnlyOrderBehindAnotherAccountOfItsFirm(final int version, final String filled) {
+    @Test
+    void shouldFillAgainstAReduceOnlyOrderBehindAnotherAccountOfItsFirm() {
         final EngineFixture other = new MarketFixture().exchange;
-        accept(other.operate(c -> c.setEncodingVersion(version)));
         final long sub = other.trade(MAKER, c -> c.setSubAccount(0, "desk")).orderId();
         accept(other.trade(MAKER, c -> c.transfer(MAKER, sub, DEC, d("2"))));
         accept(other.limit(TAKER, SELL, "2", "100"));
@@ -196,7 +190,7 @@ class FirmTest {
 
         final OrderMessage order = OrderMessage.limit(BUY, "4", "100").in(TimeInForce.FOK);
 
-        assertThat(other.trade(TAKER, order).filledQuantity()).isEqualTo(d(filled));
+        assertThat(other.trade(TAKER, order).filledQuantity()).isEqualTo(d("4"));
     }
 
     @Test

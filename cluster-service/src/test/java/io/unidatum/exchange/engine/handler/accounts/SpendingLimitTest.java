@@ -35,7 +35,6 @@ class SpendingLimitTest {
 
     @BeforeEach
     void limitTheKey() {
-        accept(exchange.operate(c -> c.setEncodingVersion(7)));
         accept(exchange.operate(TAKER, c -> c.setApiKey(KEY, 1, true)));
         accept(limit("USD", "501", SpendingPeriod.DAY));
     }
@@ -123,16 +122,6 @@ class SpendingLimitTest {
         restored.onCommand(cancel.time(), cancel.key(), new UnsafeBuffer(cancel.message()), 0, cancel.message().length);
 
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
-    }
-
-    @Test
-    void shouldBeDormantBeforeItsVersion() {
-        final EngineFixture older = EngineFixture.opened();
-        accept(older.operate(c -> c.setEncodingVersion(6)));
-
-        assertThat(older.operate(TAKER, c -> c.setSpendingLimit(KEY, "USD", 1, SpendingPeriod.DAY))
-                        .reason())
-                .isEqualTo(RejectReason.UNSUPPORTED);
     }
 
     private Response limit(final String asset, final String amount, final SpendingPeriod period) {

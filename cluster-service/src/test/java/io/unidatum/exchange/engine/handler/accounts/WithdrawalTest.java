@@ -27,7 +27,6 @@ import io.unidatum.exchange.sbe.common.WithdrawalState;
 import io.unidatum.exchange.sbe.order.EndWithdrawalEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
-import java.util.List;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +36,7 @@ class WithdrawalTest {
     private static final String ADDRESS = "DEC00112233445566778899aabbccddeeff00112233";
     private static final long DAY = 86_400 * EngineFixture.SECOND;
 
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {
@@ -228,7 +227,7 @@ class WithdrawalTest {
             }
         }
         final int remembered = exchange.machine.rememberedRequestCount();
-        assertThat(request(2000 + accounts, "1").reason()).isEqualTo(RejectReason.OVERLOADED);
+        assertThat(request(2000 + accounts, "1").reason()).isEqualTo(RejectReason.WITHDRAWAL_CAPACITY);
         assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
         accept(end(2000, 1, WithdrawalState.FAILED, "0", 0));
         accept(request(2000 + accounts, "1"));
@@ -254,25 +253,6 @@ class WithdrawalTest {
         assertThat(exchange.trade(1001, c -> c.batch(c.requestWithdrawal(DEC, d("20"), d("1"), ADDRESS)))
                         .reason())
                 .isEqualTo(RejectReason.MALFORMED);
-    }
-
-    @Test
-    void shouldLeaveNoTraceBeforeEncodingVersion3() {
-        final EngineFixture older = EngineFixture.opened();
-        older.fund(1001, "100", "1000");
-        accept(older.operate(c -> c.setEncodingVersion(2)));
-        final long hash = older.machine.stateHash();
-        final Function<Commands, byte[]> request = c -> c.requestWithdrawal(DEC, d("20"), d("1"), ADDRESS);
-        final Function<Commands, byte[]> rules = c -> c.setWithdrawalRules(DEC, 0, 0, 0, true, "");
-        final Function<Commands, byte[]> end = c -> c.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "");
-        final long time = older.now;
-        for (final Function<Commands, byte[]> command : List.of(request, rules, end)) {
-            older.now = time - 1000;
-            assertThat(older.trade(1001, command).reason()).isEqualTo(RejectReason.UNSUPPORTED);
-            older.now = time - 1000;
-            assertThat(older.operate(1001, command).reason()).isEqualTo(RejectReason.UNSUPPORTED);
-        }
-        assertThat(older.machine.stateHash()).isEqualTo(hash);
     }
 
     @Test

@@ -100,7 +100,6 @@ class AdministrationTest {
                         new Event.StatusChanged(2, 1, InstrumentStatus.HALTED, 0, "maintenance", true),
                         new Event.StatusChanged(3, 1, InstrumentStatus.HALTED, 0, "maintenance", true));
         rejected(RejectReason.UNKNOWN_INSTRUMENT, c -> c.setInstrumentStatus(77, InstrumentStatus.OPEN, ""));
-        rejected(RejectReason.UNSUPPORTED, c -> c.setInstrumentStatus(1, InstrumentStatus.AUCTION, ""));
         rejected(RejectReason.UNKNOWN_ENUM_VALUE, c -> c.setInstrumentStatus(1, InstrumentStatus.NULL_VAL, ""));
         rejected(RejectReason.INVALID_NAME, c -> c.setInstrumentStatus(1, InstrumentStatus.OPEN, "\u0001"));
     }
@@ -125,7 +124,7 @@ class AdministrationTest {
         rejected(RejectReason.UNKNOWN_ENUM_VALUE, 1001, c -> c.setAccount(AccountStatus.NULL_VAL, 0, 0, 0, ""));
         rejected(RejectReason.UNKNOWN_FEE_TIER, 1001, c -> c.setAccount(AccountStatus.ACTIVE, 8, 0, 0, ""));
         rejected(RejectReason.INVALID_LIMIT, 1001, c -> c.setAccount(AccountStatus.ACTIVE, 0, 100_001, 0, ""));
-        rejected(RejectReason.INVALID_RATE, c -> c.setFeeTier(3, -1, 0));
+        rejected(RejectReason.INVALID_RATE, c -> c.setFeeTier(3, 0, -1));
         rejected(RejectReason.MALFORMED, c -> c.setFeeTier(255, 0, 0));
     }
 
@@ -201,23 +200,16 @@ class AdministrationTest {
 
     @Test
     void shouldSwitchToAnEncodingVersionItKnows() {
-        accept(exchange.operate(c -> c.setEncodingVersion(1)));
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED)));
         rejected(RejectReason.UNSUPPORTED_VERSION, c -> c.setEncodingVersion(EncodingVersions.LAST + 1));
         rejected(RejectReason.UNSUPPORTED_VERSION, c -> c.setEncodingVersion(0));
-        accept(exchange.operate(c -> c.setEncodingVersion(2)));
-        rejected(RejectReason.UNSUPPORTED_VERSION, c -> c.setEncodingVersion(1));
-        accept(exchange.operate(c -> c.setEncodingVersion(3)));
-        rejected(RejectReason.UNSUPPORTED_VERSION, c -> c.setEncodingVersion(2));
         accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
+        rejected(RejectReason.UNSUPPORTED_VERSION, c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED));
     }
 
     @Test
-    void shouldKeepAKeysExpiryAndAddressesFromEncodingVersion5On() {
+    void shouldKeepAKeysExpiryAndAddresses() {
         exchange.fund(1001, "1", "1");
-        accept(exchange.operate(c -> c.setEncodingVersion(4)));
-        rejected(RejectReason.UNSUPPORTED, 1001, c -> c.setApiKey(5, 1, 99, "10.0.0.1"));
-
-        accept(exchange.operate(c -> c.setEncodingVersion(5)));
         accept(exchange.operate(1001, c -> c.setApiKey(5, 1, 99, "10.0.0.1")));
         accept(exchange.operate(1001, c -> c.setApiKey(6, 1, true)));
         assertThat(exchange.journal.take().toString()).contains("expireTime=99", "networks=10.0.0.1");
@@ -231,14 +223,9 @@ class AdministrationTest {
     }
 
     @Test
-    void shouldKnowNodesAndPermissionToWithdrawFromEncodingVersion3On() {
+    void shouldKnowNodesAndPermissionToWithdraw() {
         final PrincipalKey node = new PrincipalKey(31, 32, 33, 34);
         exchange.fund(1001, "1", "1");
-        accept(exchange.operate(c -> c.setEncodingVersion(2)));
-        rejected(RejectReason.UNKNOWN_ENUM_VALUE, c -> c.setPrincipal(node, Role.NODE, true));
-        rejected(RejectReason.UNSUPPORTED, 1001, c -> c.setApiKey(5, 1, true, Permissions.WITHDRAW));
-
-        accept(exchange.operate(c -> c.setEncodingVersion(3)));
         accept(exchange.operate(c -> c.setPrincipal(node, Role.NODE, true)));
         accept(exchange.operate(1001, c -> c.setApiKey(5, 1, true, Permissions.WITHDRAW)));
         assertThat(exchange.machine.state().principals.roleOf(node)).isEqualTo(Role.NODE);

@@ -9,7 +9,6 @@ import static io.unidatum.exchange.engine.fixture.EngineFixture.accept;
 import static io.unidatum.exchange.engine.fixture.EngineFixture.d;
 import static io.unidatum.exchange.engine.fixture.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.fixture.MarketFixture.TAKER;
-import static io.unidatum.exchange.protocol.ReservedAccounts.FEES;
 import static io.unidatum.exchange.sbe.common.InstrumentStatus.OPEN;
 import static io.unidatum.exchange.sbe.common.ListingState.ANNOUNCED;
 import static io.unidatum.exchange.sbe.common.ListingState.DELISTED;
@@ -134,33 +133,14 @@ class ListingTest {
 
     @Test
     void shouldKeepStoredMarketsWhoseNamesCollide() {
-        final MarketFixture old = new MarketFixture();
+        final MarketFixture old = new MarketFixture(EncodingVersions.GROUPS);
         createAssets(old.exchange);
         accept(create(old.exchange, 4, "AR/BUSD", 4, 5));
         accept(create(old.exchange, 5, "ARB/USD", 6, USD));
 
-        accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LIFECYCLES)));
+        accept(old.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.MIN_SERVED)));
 
         assertThat(old.assertRestorable().instrumentCount()).isEqualTo(5);
-    }
-
-    /** Nodes of earlier releases ignore the fields that they do not know, and all nodes must agree. */
-    @Test
-    void shouldRefuseNewCommandsAndIgnoreNewFieldsBeforeVersion12() {
-        final EngineFixture old = new MarketFixture().exchange;
-        accept(old.operate(c -> c.setEncodingVersion(EncodingVersions.GROUPS)));
-
-        accept(old.operate(this::announceNewMarket));
-
-        assertThat(old.machine.state().instruments.get(BTC_DEC).status()).isEqualTo(OPEN);
-        assertThat(List.of(
-                        old.operate(c -> c.setListing(DEC_USD, DELISTED, 0, 0)),
-                        old.operate(c -> c.setInstrumentTerms(DEC_USD, d("1"), 0, 0, false)),
-                        old.operate(c -> c.setAsset(USD, "Dollar", 1, 2)),
-                        old.operate(FEES, c -> c.moveFunds(MAKER, USD, 1, 1)),
-                        old.operate(MAKER, Commands::closeAccount)))
-                .extracting(Response::reason)
-                .containsOnly(RejectReason.UNSUPPORTED);
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a restored exchange does not reuse ids that were issued before the loss. */
 class RaiseIdsTest {
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void fund() {
@@ -24,7 +24,6 @@ class RaiseIdsTest {
 
     @Test
     void shouldContinueAboveTheRaisedIds() {
-        accept(exchange.operate(c -> c.setEncodingVersion(4)));
         accept(exchange.operate(c -> c.raiseIds(500, 70, 9)));
         // Values below the current counters are ignored.
         accept(exchange.operate(c -> c.raiseIds(3, 0, 8)));
@@ -39,7 +38,6 @@ class RaiseIdsTest {
 
     @Test
     void shouldRecordTheStateThatFollows() {
-        accept(exchange.operate(c -> c.setEncodingVersion(4)));
         exchange.journal.take();
         accept(exchange.operate(c -> c.raiseIds(500, 70, 9)));
 
@@ -48,17 +46,10 @@ class RaiseIdsTest {
 
     @Test
     void shouldRejectOutOfRangeIdsWithoutEffect() {
-        accept(exchange.operate(c -> c.setEncodingVersion(4)));
 
         assertThat(exchange.operate(c -> c.raiseIds(Long.MAX_VALUE, 0, 0)).reason())
                 .isEqualTo(RejectReason.INVALID_LIMIT);
         assertThat(exchange.operate(c -> c.raiseIds(0, -1, 0)).reason()).isEqualTo(RejectReason.INVALID_LIMIT);
-        assertThat(exchange.limit(1001, Side.SELL, "1", "100").orderId()).isEqualTo(1);
-    }
-
-    @Test
-    void shouldBeDormantUntilItIsSwitchedOn() {
-        assertThat(exchange.operate(c -> c.raiseIds(500, 70, 9)).reason()).isEqualTo(RejectReason.UNSUPPORTED);
         assertThat(exchange.limit(1001, Side.SELL, "1", "100").orderId()).isEqualTo(1);
     }
 }

@@ -12,7 +12,6 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.ModelReplay;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ValidUntil;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -27,21 +26,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BoundedWorkTest {
     private static final int MANY = 400;
 
-    private final MarketFixture market = new MarketFixture();
+    private final MarketFixture market = MarketFixture.newest();
     private final EngineFixture exchange = market.exchange;
 
     @ParameterizedTest
-    @CsvSource({
-        "11, 100, 40.97, 40.97",
-        "12, 100, 40.97, 0",
-        "12, 100, 40.96, 40.96",
-        "12, 101, 41, 41",
-        "12, 101, 41.01, 0"
-    })
+    @CsvSource({"100, 40.97, 0", "100, 40.96, 40.96", "101, 41, 41", "101, 41.01, 0"})
     @Slow
     void shouldKillAFillOrKillOrderThatNeedsManyTradesOnlyIfItCouldMeetItsOwnFirm(
-            final int version, final String ownPrice, final String quantity, final String filled) {
-        enable(version);
+            final String ownPrice, final String quantity, final String filled) {
         for (int i = 0; i < 41; i++) {
             accept(market.order(
                     MAKER, Side.SELL, OrderType.LIMIT, TimeInForce.GTC, "1", "99", o -> o.displayQuantity(d("0.01"))));
@@ -54,10 +46,8 @@ class BoundedWorkTest {
         ModelReplay.assertAgrees(exchange);
     }
 
-    @ParameterizedTest
-    @CsvSource({"11, 50.96", "12, 50.05"})
-    void shouldConvertTheRestOfAnAmountAtTheProtectionPriceAfterManyOrders(final int version, final String filled) {
-        enable(version);
+    @Test
+    void shouldConvertTheRestOfAnAmountAtTheProtectionPriceAfterManyOrders() {
         for (int i = 0; i < 4_096; i++) {
             market.sell("0.01", "100");
         }
@@ -67,12 +57,11 @@ class BoundedWorkTest {
         final Response outcome = market.order(
                 TAKER, Side.BUY, OrderType.MARKET, TimeInForce.IOC, "0", "0", o -> o.quoteAmount(d("5106.192")));
 
-        assertThat(outcome.filledQuantity()).isEqualTo(d(filled));
+        assertThat(outcome.filledQuantity()).isEqualTo(d("50.05"));
     }
 
     @Test
     void shouldFindNewOrdersAndOtherSidesAfterAMassCancelAmongManyOrders() {
-        enable(EncodingVersions.LAST);
         accept(exchange.limit(MAKER, Side.BUY, "1", "90"));
         market.sell("1", "100");
         for (int i = 0; i < MANY; i++) {
@@ -93,7 +82,6 @@ class BoundedWorkTest {
 
     @Test
     void shouldCancelLaterWhatALateMassCancelHasSpared() {
-        enable(EncodingVersions.LAST);
         market.sell("1", "100");
         final long sentMs = TimeUnit.NANOSECONDS.toMillis(exchange.now) + 1_000;
         exchange.pass(35 * EngineFixture.SECOND);
@@ -117,7 +105,6 @@ class BoundedWorkTest {
 
     @Test
     void shouldRecordOnlyTheFirstOfACustomersKillSwitches() {
-        enable(EncodingVersions.LAST);
         accept(exchange.trade(MAKER, c -> c.killSwitch("first")));
         final long sequence = exchange.machine.lastSequence();
 
@@ -127,9 +114,5 @@ class BoundedWorkTest {
         accept(exchange.operate(MAKER, c -> c.killSwitch("an operator's reason")));
         assertThat(exchange.machine.lastSequence()).isEqualTo(sequence + 1);
         ModelReplay.assertAgrees(exchange);
-    }
-
-    private void enable(final int version) {
-        accept(exchange.operate(c -> c.setEncodingVersion(version)));
     }
 }

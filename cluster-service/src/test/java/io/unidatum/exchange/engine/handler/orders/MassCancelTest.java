@@ -12,8 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.EventTexts;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.fixture.SampleCommands;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
@@ -28,7 +26,7 @@ class MassCancelTest {
     private static final long ALICE = 1001;
     private static final long BOB = 1002;
     private static final long NOBODY = 1003;
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
 
     @BeforeEach
     void placeOrders() {
@@ -85,10 +83,7 @@ class MassCancelTest {
     }
 
     @Test
-    void shouldLetAnOperatorCancelOneOrderFromVersion9On() {
-        assertThat(exchange.operate(BOB, c -> c.cancel(3, "")).reason()).isEqualTo(RejectReason.NOT_AUTHORISED);
-        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LASTING_STOPS)));
-        EventTexts.take(exchange);
+    void shouldLetAnOperatorCancelOneOrder() {
 
         assertThat(exchange.operate(ALICE, c -> c.cancel(3, "")).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
         accept(exchange.operate(BOB, c -> c.cancel(3, "")));
@@ -146,17 +141,6 @@ class MassCancelTest {
         assertThat(exchange.trade(1, c -> c.killSwitch("fees")).reason()).isEqualTo(RejectReason.RESERVED_ACCOUNT);
         assertThat(exchange.trade(NOBODY, c -> c.killSwitch("who")).reason()).isEqualTo(RejectReason.UNKNOWN_ACCOUNT);
         assertThat(exchange.trade(BOB, c -> c.killSwitch("\t")).reason()).isEqualTo(RejectReason.INVALID_NAME);
-    }
-
-    @Test
-    void shouldBeUnsupportedBeforeEncodingVersion2() {
-        final EngineFixture old = EngineFixture.opened();
-        old.fund(ALICE, "1", "1");
-        for (final SampleCommands sample : SampleCommands.ofVersion1()) {
-            assertThat(old.send(sample.key, sample.account, sample.command).reason())
-                    .as("%s", sample)
-                    .isEqualTo(RejectReason.UNSUPPORTED);
-        }
     }
 
     private Response massCancel(final long account, final long instrument, final Side side) {

@@ -29,7 +29,7 @@ class MassQuoteTest {
     private static final long MAKER = 1001;
     private static final long BOB = 1002;
     private static final int POST_ONLY = OrderFlag.POST_ONLY;
-    private final EngineFixture exchange = EngineFixture.openedWithEverything();
+    private final EngineFixture exchange = EngineFixture.opened();
     private long sequence;
 
     @BeforeEach
@@ -254,6 +254,8 @@ class MassQuoteTest {
         exchange.commands.connectionId = 0;
         exchange.journal.take();
         exchange.machine.onSessionClosed(exchange.now, exchange.clusterSessionId);
+        exchange.journal.take();
+        exchange.pass(10 * EngineFixture.SECOND);
         assertThat(EventTexts.take(exchange))
                 .containsExactly(
                         "by itself: connection 7 of 1001 CLOSED, session 1",

@@ -48,7 +48,6 @@ class OrderListTest {
 
     @BeforeEach
     void fund() {
-        accept(exchange.operate(c -> c.setEncodingVersion(7)));
         exchange.fund(TRADER, "0", "1000");
         market.lastPrice("100");
     }
@@ -219,19 +218,6 @@ class OrderListTest {
         market.take();
         market.assertRejected(RejectReason.WOULD_TRIGGER, exchange.trade(MAKER, c -> c.amendStop(3, 0, 0, d("101"))));
         accept(exchange.trade(MAKER, stop(SELL, "1", "100")));
-    }
-
-    @Test
-    void shouldBeDormantBeforeItsVersion() {
-        final EngineFixture older = EngineFixture.opened();
-        accept(older.operate(c -> c.setEncodingVersion(6)));
-        older.fund(TRADER, "1", "0");
-
-        assertThat(older.trade(TRADER, c -> c.list(ListType.OCO, List.of())).reason())
-                .isEqualTo(RejectReason.UNSUPPORTED);
-        assertThat(older.trade(TRADER, stop(SELL, "1", "9").flags(OrderFlag.REJECT_IF_TRIGGERED))
-                        .reason())
-                .isEqualTo(RejectReason.UNKNOWN_ENUM_VALUE);
     }
 
     @Test

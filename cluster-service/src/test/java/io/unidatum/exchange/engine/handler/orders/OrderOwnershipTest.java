@@ -15,7 +15,6 @@ import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -91,18 +90,6 @@ class OrderOwnershipTest {
         market.assertRejected(RejectReason.UNKNOWN_CONNECTION, send(OLD, limit(BUY, "1", "98")));
         accept(send(OLD, c -> c.massQuote(DEC_USD, 0, SelfTradePrevention.NULL_VAL)));
         market.assertEvents("cancelled 1 1 MASS_QUOTE");
-    }
-
-    @Test
-    void shouldReplayOlderEncodingsWithTheFirstOwner() {
-        market = new MarketFixture();
-        accept(market.exchange.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
-        connect();
-        accept(send(NONE, quote("1")));
-        accept(send(NEW, quote("50")));
-
-        assertThat(cancelledBy(NEW)).isEmpty();
-        accept(send(NEW, limit(BUY, "1", "98")));
     }
 
     private List<String> cancelledBy(final long connection) {

@@ -17,7 +17,6 @@ import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
 import io.unidatum.exchange.engine.state.Quotes;
-import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.QuoteSummary;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.order.RejectReason;
@@ -92,17 +91,6 @@ class QuoteResultsTest {
         assertThat(batch(exchange))
                 .containsExactly(RejectReason.NONE, RejectReason.UNKNOWN_INSTRUMENT, RejectReason.NONE);
         assertThat(exchange.responses()).extracting(Response::orderId).containsExactly(1L, 0L, 2L);
-    }
-
-    @Test
-    void shouldKnowNoneOfThisBeforeItsEncodingVersion() {
-        final EngineFixture older = new MarketFixture().exchange;
-        accept(older.operate(c -> c.setEncodingVersion(EncodingVersions.CAPACITY)));
-
-        assertThat(batch(older)).containsExactly(RejectReason.MALFORMED);
-        assertThat(older.trade(MAKER, c -> c.massQuote(DEC_USD, OrderFlag.SKIP_CROSSING, SelfTradePrevention.NULL_VAL))
-                        .reason())
-                .isEqualTo(RejectReason.UNKNOWN_ENUM_VALUE);
     }
 
     private static List<RejectReason> batch(final EngineFixture target) {

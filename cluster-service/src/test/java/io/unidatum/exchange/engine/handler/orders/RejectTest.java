@@ -64,14 +64,6 @@ class RejectTest {
         rejected(RejectReason.UNKNOWN_ENUM_VALUE, ALICE, raw(NewOrderEncoder.timeInForceEncodingOffset(), 0));
         rejected(RejectReason.UNKNOWN_ENUM_VALUE, ALICE, raw(NewOrderEncoder.selfTradePreventionEncodingOffset(), 9));
         rejected(RejectReason.UNKNOWN_ENUM_VALUE, ALICE, raw(NewOrderEncoder.flagsEncodingOffset(), 4));
-        rejected(RejectReason.UNSUPPORTED, ALICE, raw(NewOrderEncoder.flagsEncodingOffset(), 1));
-        rejected(RejectReason.UNSUPPORTED, ALICE, raw(NewOrderEncoder.selfTradePreventionEncodingOffset(), 2));
-        rejected(RejectReason.UNSUPPORTED, ALICE, raw(NewOrderEncoder.stopPriceEncodingOffset(), 1));
-        rejected(RejectReason.UNSUPPORTED, ALICE, raw(NewOrderEncoder.displayQuantityEncodingOffset(), 1));
-        rejected(RejectReason.UNSUPPORTED, ALICE, raw(NewOrderEncoder.expireTimeEncodingOffset(), 1));
-        rejected(RejectReason.UNSUPPORTED, ALICE, raw(NewOrderEncoder.quoteAmountEncodingOffset(), 1));
-        rejected(RejectReason.UNSUPPORTED, ALICE, c -> order(c, OrderType.STOP, GTC, "100", "1"));
-        rejected(RejectReason.UNSUPPORTED, ALICE, c -> order(c, LIMIT, TimeInForce.FOK, "100", "1"));
         rejected(RejectReason.UNSUPPORTED, ALICE, c -> order(c, MARKET, GTC, "0", "1"));
     }
 
@@ -130,7 +122,7 @@ class RejectTest {
         rejected(
                 RejectReason.INSUFFICIENT_BALANCE,
                 BOB,
-                c -> c.newOrder(DEC_BTC, BUY, LIMIT, GTC, d("0.00000001"), d("1"), ""));
+                c -> c.newOrder(DEC_BTC, BUY, LIMIT, GTC, d("0.001"), d("1"), ""));
     }
 
     @Test
@@ -202,9 +194,7 @@ class RejectTest {
         accept(exchange.adapt(ALICE, c -> c.deposit(BTC, Long.MAX_VALUE / 2, 900)));
         accept(exchange.trade(ALICE, c -> c.newOrder(DEC_BTC, BUY, LIMIT, GTC, 1, d("60000000000"), "")));
         rejected(
-                RejectReason.QUANTITY_TOO_LARGE,
-                ALICE,
-                c -> c.newOrder(DEC_BTC, BUY, LIMIT, GTC, 1, d("60000000000"), ""));
+                RejectReason.BOOK_SIDE_FULL, ALICE, c -> c.newOrder(DEC_BTC, BUY, LIMIT, GTC, 1, d("60000000000"), ""));
     }
 
     @Test
