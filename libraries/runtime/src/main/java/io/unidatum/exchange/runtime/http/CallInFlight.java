@@ -40,7 +40,6 @@ final class CallInFlight extends EventListener {
     private final AtomicBoolean isDecided = new AtomicBoolean();
 
     private final Map<String, String> headers = new HashMap<>();
-    private InetAddress address;
     private boolean isNewConnection;
     private long bodyBytes;
     private long wireBytes;
@@ -85,7 +84,7 @@ final class CallInFlight extends EventListener {
     /** Resolves the host, and finds a connection. Each repetition has removed one connection from the pool. */
     Response connect(final Interceptor.Chain chain) throws IOException {
         LimitedSockets.LIMIT.set(this::onWireBytes);
-        address = request.address != null
+        final InetAddress address = request.address != null
                 ? request.address
                 : context.resolver.resolve(chain.request().url().host());
         final long connectMs =
@@ -110,8 +109,8 @@ final class CallInFlight extends EventListener {
     Response send(final Interceptor.Chain chain) throws IOException {
         final Socket socket = chain.connection().socket();
         // OkHttp bypasses the resolver if the URL's host is an IP address.
-        if (!socket.getInetAddress().equals(address)) {
-            throw new IOException("the connection does not lead to " + address.getHostAddress());
+        if (request.address != null && !request.address.equals(socket.getInetAddress())) {
+            throw new IOException("the connection does not lead to " + request.address.getHostAddress());
         }
         if (!isNewConnection && isStale(socket)) {
             throw new StaleConnectionException();
