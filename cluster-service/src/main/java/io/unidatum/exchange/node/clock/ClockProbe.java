@@ -10,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The message with which members ask for each other's clocks and answer. It travels on Aeron's consensus channel, so
- * it reaches every member that can vote. Its header names Aeron's schema and a template that Aeron does not use, which
- * older builds ignore. Fields may only be appended. Not thread safe.
+ * it reaches every member that can vote. Its header names Aeron's schema and a template that Aeron does not use.
+ * Fields may only be appended. Not thread safe.
  */
 final class ClockProbe {
     private static final int TEMPLATE_ID = 30_001;

@@ -73,7 +73,7 @@ public record CopyCheck(SiteSurvey site) {
     /** Returns the lag of the best copy, which is the one that the site takes over with. */
     private OptionalLong lagMs() throws IOException {
         return site.health(site.standbys).stream()
-                .filter(health -> health.hasCopy() && (health.hasKnownLag() || health.following()))
+                .filter(health -> health.hasCopy() && (health.lagKnown() || health.following()))
                 .mapToLong(StandbyHealth::lagMs)
                 .min();
     }

@@ -125,14 +125,6 @@ public final class Fencing {
         if (first.hasRunWithoutLease()) {
             throw new IOException("the first site has run without a lease, so a revocation would not stop it");
         }
-        // If the first site runs an older build, it can renew its lease with a majority of only those standbys that its
-        // STANDBYS setting lists.
-        final boolean isAnyUnused = site.health(site.grantors).stream()
-                .anyMatch(standby -> standby.hasCopy() && standby.grantor().isUnused());
-        if (isAnyUnused && site.grantors.size() + site.nodes() < site.members.size()) {
-            throw new IOException("the first site's STANDBYS does not name every standby, so the one that is left out"
-                    + " could keep it running");
-        }
     }
 
     /** Revokes the standbys' leases and returns the age of their most recent grant, capped at {@link #WAIT_MS}. */

@@ -107,9 +107,7 @@ public final class FirstSite {
         final List<StandbyHealth> standbys = site.health(site.grantors);
         // Read the clock after the lags, so that a slow response cannot hide such a run.
         final long leaseEndedAgoMs = System.currentTimeMillis() - lastGrantMs() - LEASED_MS;
-        return standbys.stream()
-                .filter(StandbyHealth::hasKnownLag)
-                .anyMatch(health -> health.lagMs() < leaseEndedAgoMs);
+        return standbys.stream().filter(StandbyHealth::lagKnown).anyMatch(health -> health.lagMs() < leaseEndedAgoMs);
     }
 
     /** Returns when any grantor last renewed its lease, in ms since 1970; 0 if none has. */
@@ -130,8 +128,6 @@ public final class FirstSite {
         for (final String grantor : grantors) {
             final GrantorHealth health = site.grantor(grantor);
             if (!health.isUnused()) {
-                // An older build does not report the age of its last grant, so it is assumed to have just granted a
-                // lease.
                 leftMs = Math.max(leftMs, SiteLease.LENGTH.toMillis() - health.grantedAgoMs());
             }
         }

@@ -21,7 +21,7 @@ import org.agrona.IoUtil;
 
 /**
  * A standby's data folder. A marker file records the committed position of the copied log, the last sequence up to that
- * position, and when the copy was last up to date. Older builds write and read only the position. Thread safe.
+ * position, and when the copy was last up to date. A marker from before 0.3.0 has only the position. Thread safe.
  */
 final class StandbyFolder {
     private static final int FORCE_ALL = 2;
@@ -122,8 +122,8 @@ final class StandbyFolder {
     }
 
     /**
-     * The time since the copy was last known to be up to date. An unknown lag counts from 1970, so that neither an
-     * alert nor an older build of {@code promote} mistakes it for a small one.
+     * The time since the copy was last known to be up to date. An unknown lag counts from 1970, so that no
+     * alert mistakes it for a small one.
      */
     synchronized long lagMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - completeNs);

@@ -10,7 +10,7 @@ import io.unidatum.exchange.runtime.site.GrantorHealth;
  *
  * @param following whether it is copying from a leader of the first site.
  * @param lagMs the time since its copy of the log was last complete.
- * @param lagKnown whether the copy is known to have been complete once; null for a build before 0.3.0.
+ * @param lagKnown whether the copy is known to have been complete once.
  * @param hasAllEvents whether the first site has stopped for good, and the copy provably lacks none of its events; null
  *     for a build before 0.7.0.
  * @param postgresLagMs null unless it relays to a PostgreSQL replica.
@@ -28,7 +28,7 @@ public record StandbyHealth(
         long commitPosition,
         long lastSequence,
         long lagMs,
-        Boolean lagKnown,
+        boolean lagKnown,
         Boolean hasAllEvents,
         Long postgresLagMs,
         Boolean hasReplica,
@@ -44,9 +44,5 @@ public record StandbyHealth(
     /** Whether the standby is too old to report all that a take-over is checked with. */
     boolean isTooOld() {
         return isStandby() && hasAllEvents == null;
-    }
-
-    boolean hasKnownLag() {
-        return Boolean.TRUE.equals(lagKnown);
     }
 }

@@ -33,7 +33,7 @@ class MemberClocksTest {
         "900 900 0 ? ?, 0, WRONG",
         "0 900 ?, 450, PLAUSIBLE",
         "900 0 ?, 450, PLAUSIBLE",
-        // The others run an older build.
+        // The others do not answer.
         "0 ? ?, 0, PLAUSIBLE",
         "900 ? ?, 0, UNKNOWN",
         "-900 ? ?, 0, UNKNOWN"

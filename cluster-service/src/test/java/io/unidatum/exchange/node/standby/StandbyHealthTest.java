@@ -14,10 +14,11 @@ import org.junit.jupiter.api.Test;
 
 class StandbyHealthTest {
     @Test
-    void shouldReportWhichFieldsAnOlderBuildLacks() throws IOException {
+    void shouldRecogniseAStandbyThatIsTooOldToPromote() throws IOException {
         final JsonNode body = new ObjectMapper().readTree("""
-                {"component":"standby","status":"UP","memberId":1,"version":"0.2.0","role":"STANDBY","hasCopy":true,
-                 "following":true,"commitPosition":96,"lagMs":5,"postgresLagMs":7,"failing":0,"leases":"UNUSED"}""");
+                {"component":"standby","status":"UP","memberId":1,"version":"0.6.0","role":"STANDBY","hasCopy":true,
+                 "following":true,"commitPosition":96,"lagMs":5,"lagKnown":true,
+                 "postgresLagMs":7,"failing":0,"leases":"UNUSED"}""");
         final GrantorHealth grantor = new GrantorHealth(LeaseGrantor.State.UNUSED, Map.of(), 0, 0);
 
         assertThat(HealthJson.read(body, StandbyHealth.class))
@@ -25,20 +26,21 @@ class StandbyHealthTest {
                         HealthStatus.UP,
                         null,
                         1,
-                        "0.2.0",
+                        "0.6.0",
                         Standby.ROLE,
                         true,
                         true,
                         96,
                         0,
                         5,
-                        null,
+                        true,
                         null,
                         7L,
                         null,
                         null,
                         0,
                         grantor));
+        assertThat(HealthJson.read(body, StandbyHealth.class).isTooOld()).isTrue();
         assertThat(HealthJson.read(body, GrantorHealth.class)).isEqualTo(grantor);
     }
 }

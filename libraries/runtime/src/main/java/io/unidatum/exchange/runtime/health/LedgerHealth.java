@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param token the fencing token of its current term; null if it has none.
  * @param lag the number of events that are read but not committed.
- * @param knownEncodingVersion the newest that its build supports; null if an older adapter reports.
+ * @param knownEncodingVersion the newest that its build supports; null if it has not responded.
  * @param acknowledgement null if the adapter has no key for the cluster.
  * @param sections the health of each companion, by name. They are written as nested objects, which a reader must
  *     convert separately.

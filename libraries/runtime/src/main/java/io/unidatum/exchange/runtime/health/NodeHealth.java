@@ -57,7 +57,7 @@ public record NodeHealth(
     /** The limit and usage of each resource, by its label. */
     public record Resources(Map<String, Long> limits, Map<String, Long> usage, int markets, boolean volumeTiers) {}
 
-    /** Statistics on client sessions and back pressure, and the node's clock. Older builds report no {@code clock}. */
+    /** Statistics on client sessions and back pressure, and the node's clock. */
     public record Flow(
             int sessions,
             long egressDropped,
@@ -98,9 +98,7 @@ public record NodeHealth(
             String damagedFile,
             boolean damaged,
             int snapshotMismatches) {
-        /**
-         * Whether the node lacks disk space for a snapshot. Returns false for older builds, which do not report this.
-         */
+        /** Whether the node reports that it lacks disk space for a snapshot. A standby reports nothing. */
         public boolean lacksSnapshotRoom() {
             return Boolean.FALSE.equals(snapshotRoom);
         }

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.runtime.site;
 
-import io.unidatum.exchange.runtime.ErrorResponseException;
 import io.unidatum.exchange.runtime.JsonClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,12 +8,6 @@ import java.time.Duration;
 public final class GrantorClient {
     static final String REVOKE = "/internal/revoke-leases";
     static final String ENROL = "/internal/enrol";
-
-    /**
-     * The path for a dry run of a revocation. A grantor on an older build routes it to {@link #REVOKE} by prefix,
-     * verifies the secret, and then responds with NOT_FOUND. The separator must not be a slash, because such a grantor
-     * would then really revoke its leases.
-     */
     static final String CHECK = REVOKE + "-check";
 
     private final JsonClient client;
@@ -27,13 +20,7 @@ public final class GrantorClient {
 
     /** Performs a dry run of {@link #revoke}, and throws if it would fail. */
     public void check(final String endpoint) throws IOException {
-        try {
-            client.post(endpoint, CHECK, secret, new byte[0]);
-        } catch (final ErrorResponseException ex) {
-            if (!ex.hasCode("NOT_FOUND")) {
-                throw ex;
-            }
-        }
+        client.post(endpoint, CHECK, secret, new byte[0]);
     }
 
     /** Permanently revokes a grantor's leases, and returns the minimum time since its last grant. */
@@ -43,10 +30,7 @@ public final class GrantorClient {
                 .asLong());
     }
 
-    /**
-     * Permits a grantor to enrol one more site within the next few minutes. The grantor also starts granting leases to
-     * holders on older builds, which do not send a site name.
-     */
+    /** Permits a grantor to enrol one more site: its first at any time, another within the next few minutes. */
     public void enrol(final String endpoint) throws IOException {
         client.post(endpoint, ENROL, secret, new byte[0]);
     }

@@ -6,10 +6,10 @@ import java.util.Objects;
 /**
  * The lease fields in the health of a witness or a standby.
  *
- * @param sites the epoch of each enrolled site; empty for an older build.
+ * @param sites the epoch of each enrolled site.
  * @param lastGrantMs the time of the last grant, in ms since 1970. It survives a restart, and is 0 before the first
  *     grant.
- * @param grantedAgoMs the minimum time since the last grant; 0 for an older build.
+ * @param grantedAgoMs the minimum time since the last grant.
  */
 public record GrantorHealth(LeaseGrantor.State leases, Map<String, Long> sites, long lastGrantMs, long grantedAgoMs) {
     public GrantorHealth {

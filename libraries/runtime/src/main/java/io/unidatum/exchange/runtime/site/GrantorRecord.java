@@ -15,10 +15,13 @@ import java.util.Map;
 
 /**
  * A grantor's state on disk. The main file contains only the name of the state, and its modification time is the time
- * of the last grant. Older builds reject any other content in that file, so the enrolled sites are stored in a second
- * file, which is ignored if the main file is missing. Not thread safe.
+ * of the last grant. The enrolled sites are stored in a second file, which is ignored if the main file is missing.
+ * Releases before 0.3.0 wrote only the main file. Not thread safe.
  */
 final class GrantorRecord {
+    /** Stands for a site that is enrolled, but whose name is not known yet. */
+    static final String UNNAMED = "unnamed";
+
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /**
@@ -44,7 +47,7 @@ final class GrantorRecord {
             if (state != State.UNUSED) {
                 epochBySite = Files.exists(sitesFile)
                         ? MAPPER.readValue(sitesFile.toFile(), new TypeReference<LinkedHashMap<String, Long>>() {})
-                        : Map.of(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
+                        : Map.of(UNNAMED, LeaseHolder.FIRST_EPOCH);
             }
         } catch (final IllegalArgumentException | JsonProcessingException ex) {
             throw new IOException(file + " or " + sitesFile + " is damaged: move both away", ex);

@@ -135,8 +135,8 @@ public final class LeaseGrantor {
     }
 
     private boolean mayEnrol(final LeaseRequest request) {
-        // An older build, or the operator, has enrolled a site whose name is not known yet.
-        final boolean awaitsName = record.epochBySite().keySet().equals(Set.of(LeaseRequest.UNNAMED));
+        // The operator has enrolled the first site, or the record is from before sites had names.
+        final boolean awaitsName = record.epochBySite().keySet().equals(Set.of(GrantorRecord.UNNAMED));
         // A site with a lower epoch than a known one has been superseded, so the operator's permit does not apply.
         final boolean isSuperseded = record.epochBySite().values().stream().anyMatch(epoch -> epoch > request.epoch());
         return awaitsName
@@ -150,7 +150,9 @@ public final class LeaseGrantor {
         if (record.state() == State.REVOKED) {
             return JsonResponse.error(CONFLICT, REVOKED, TAKEN_OVER);
         }
-        enrol(LeaseRequest.UNNAMED, LeaseHolder.FIRST_EPOCH);
+        if (record.state() == State.UNUSED) {
+            enrol(GrantorRecord.UNNAMED, LeaseHolder.FIRST_EPOCH);
+        }
         enrolment.permitOneSite(clock.nanoTime());
         return JsonResponse.ok(Map.of());
     }

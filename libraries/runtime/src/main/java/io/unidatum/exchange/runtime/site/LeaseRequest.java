@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * A request for a lease. All fields are sent as query parameters, which older grantors ignore and older holders omit.
+ * A request for a lease. All fields are sent as query parameters.
  *
  * @param revokedEpoch the last epoch that the holder knows to be revoked, or 0.
  * @param emptyMember see {@link LeaseHolder}.
@@ -16,15 +16,12 @@ import java.util.Objects;
 record LeaseRequest(String site, long epoch, long revokedEpoch, int emptyMember, String challenge) {
     static final String PATH = "/internal/lease";
 
-    /** The placeholder site name for holders on older builds, which do not send one. */
-    static final String UNNAMED = "unnamed";
-
     private static final int MAX_SITE_LENGTH = 4_096;
     private static final int MAX_MEMBER_ID = 9;
 
     static LeaseRequest of(final JsonRequest request) {
-        final String site = Objects.requireNonNullElse(request.text("site"), UNNAMED);
-        if (site.length() > MAX_SITE_LENGTH || site.chars().anyMatch(Character::isISOControl)) {
+        final String site = request.text("site");
+        if (site == null || site.length() > MAX_SITE_LENGTH || site.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("site must list the status endpoints of its nodes");
         }
         return new LeaseRequest(

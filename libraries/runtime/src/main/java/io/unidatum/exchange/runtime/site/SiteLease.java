@@ -148,8 +148,8 @@ public final class SiteLease implements AutoCloseable {
     }
 
     /**
-     * Returns the number of nodes at the second site. Standbys on older builds do not report it, in which case that
-     * site is assumed to be at least as large as this one.
+     * Returns the number of nodes at the second site. Until a standby has reported it with a grant, that site is
+     * assumed to be at least as large as this one.
      */
     private int secondSiteSize() {
         return standbys.stream()
@@ -194,8 +194,8 @@ public final class SiteLease implements AutoCloseable {
 
     private synchronized void onGrant(final Grantor grantor, final JsonNode lease, final long requestedNs) {
         grantor.grantedNs = requestedNs;
-        grantor.epoch = lease.path("epoch").asLong(epoch());
-        grantor.member = lease.path("memberId").asText(grantor.endpoint);
+        grantor.epoch = lease.path("epoch").asLong();
+        grantor.member = lease.path("memberId").asText();
         grantor.siteSize = lease.path("members").asInt();
         grantor.isRevoked = false;
     }

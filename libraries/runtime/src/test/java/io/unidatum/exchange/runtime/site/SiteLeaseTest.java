@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.driver.FreePorts;
-import io.unidatum.exchange.runtime.ErrorResponseException;
 import io.unidatum.exchange.runtime.JsonClient;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
@@ -16,6 +15,7 @@ import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +99,7 @@ class SiteLeaseTest {
         start(WITNESS);
 
         assertThatThrownBy(() -> operator.enrol(endpoint(WITNESS))).hasMessageContaining("has taken over");
-        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("has taken over");
+        assertThatThrownBy(() -> askWitness(SITE_A, 1)).hasMessageContaining("has taken over");
         assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(0L);
     }
 
@@ -113,7 +113,7 @@ class SiteLeaseTest {
         reinstall(ALL);
 
         assertRefused(lease("unaware of the revocation"));
-        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("not enrolled");
+        assertThatThrownBy(() -> askWitness(SITE_A, 1)).hasMessageContaining("not enrolled");
     }
 
     @Test
@@ -138,7 +138,7 @@ class SiteLeaseTest {
         lease.close();
 
         reinstall(ALL);
-        startOlder(WITNESS);
+        operator.enrol(endpoint(WITNESS));
 
         assertRefused(lease("node"));
     }
@@ -184,7 +184,6 @@ class SiteLeaseTest {
         second.await();
         reinstall(WITNESS);
         awaitEnrolment();
-        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).hasMessageContaining("not enrolled");
         assertThatThrownBy(() -> askWitness(SITE_A, 1)).hasMessageContaining("not enrolled");
         revoke(ALL);
         awaitRevocation("second");
@@ -209,8 +208,6 @@ class SiteLeaseTest {
         await().until(() -> grantors[1].state() == State.GRANTING);
         assertRefused(lease);
         assertThat(scrape(lease)).contains("exchange_lease_standbys_missing{component=\"node\"} 2.0");
-        startOlder(1);
-        assertRefused(lease(holder(SITE_A, 1, "node"), 1));
     }
 
     @Test
@@ -226,34 +223,32 @@ class SiteLeaseTest {
     }
 
     @Test
-    @Slow
-    void shouldKeepAWitnessEnrolledThroughAnUpgradeAndBack() throws Exception {
-        silence(STANDBYS);
-        startOlder(WITNESS);
-        askAsOlderHolder(WITNESS);
-        final long lastGrantMs = new OlderGrantor(file(WITNESS)).lastGrantMs();
+    void shouldStayEnrolledWithARecordThatNamesNoSite() throws IOException {
+        Files.createDirectories(dataDir(WITNESS));
+        Files.writeString(file(WITNESS), "GRANTING\n");
+        Files.setLastModifiedTime(file(WITNESS), FileTime.fromMillis(1_000));
 
         start(WITNESS);
-        assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(lastGrantMs);
-        try (SiteLease lease = lease("node")) {
-            lease.await();
-        }
-        askAsOlderHolder(WITNESS);
 
-        assertThat(new OlderGrantor(file(WITNESS)).state()).isEqualTo(OlderGrantor.State.GRANTING);
-        OlderGrantor.revokeAt(client, endpoint(WITNESS), SECRET);
-        assertThat(new OlderGrantor(file(WITNESS)).state()).isEqualTo(OlderGrantor.State.REVOKED);
+        assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(1_000);
+        askWitness(SITE_A, 1);
+        assertThatThrownBy(() -> askWitness(SITE_B, 1)).hasMessageContaining("not enrolled");
     }
 
     @Test
-    void shouldServeOlderHoldersFromStandbysAndFromAWitnessThatTheOperatorHasEnrolled() throws IOException {
-        askAsOlderHolder(1);
-        assertThatThrownBy(() -> askAsOlderHolder(WITNESS)).isInstanceOf(ErrorResponseException.class);
+    void shouldKeepTheOperatorsFirstEnrolmentThroughARestart() throws IOException {
+        assertThatThrownBy(() -> askWitness(SITE_A, 1)).hasMessageContaining("not enrolled");
 
         operator.enrol(endpoint(WITNESS));
+        start(WITNESS);
 
         assertThat(grantors[WITNESS].health().lastGrantMs()).isEqualTo(0L);
-        askAsOlderHolder(WITNESS);
+        askWitness(SITE_A, 1);
+    }
+
+    @Test
+    void shouldRefuseARequestThatNamesNoSite() {
+        assertThatThrownBy(() -> client.get(endpoint(1), LeaseRequest.PATH)).hasMessageContaining("site must list");
     }
 
     @Test
@@ -272,24 +267,7 @@ class SiteLeaseTest {
     }
 
     @Test
-    @Slow
-    void shouldBeGrantedAndRevokedByOlderStandbys() throws Exception {
-        startOlder(STANDBYS);
-        final SiteLease lease = enrolled();
-
-        revoke(1, 2);
-
-        awaitEnd(lease);
-        awaitRevocation("node");
-        final SiteLease later = lease("ledger");
-        awaitRevocation("ledger");
-        assertRefused(later);
-    }
-
-    @Test
-    void shouldCheckTheSecretOfEitherBuildWithoutRevoking() throws IOException {
-        startOlder(1);
-
+    void shouldCheckTheSecretWithoutRevoking() throws IOException {
         for (final int grantor : List.of(WITNESS, 1)) {
             operator.check(endpoint(grantor));
             assertThatThrownBy(() -> new GrantorClient(client, "a guess").check(endpoint(grantor)))
@@ -364,10 +342,6 @@ class SiteLeaseTest {
         client.get(endpoint(WITNESS), request.pathAndQuery());
     }
 
-    private void askAsOlderHolder(final int grantor) throws IOException {
-        client.get(endpoint(grantor), OlderGrantor.GRANT);
-    }
-
     private void revoke(final int... some) throws IOException {
         for (final int grantor : some) {
             operator.revoke(endpoint(grantor));
@@ -391,13 +365,6 @@ class SiteLeaseTest {
                     : LeaseGrantor.ofStandby(
                             dataDir(grantor), grantor - 1, STANDBYS.length, () -> haveCopies, System::nanoTime);
             grantors[grantor].serveAt(servers[grantor], SECRET);
-        }
-    }
-
-    private void startOlder(final int... some) throws IOException {
-        silence(some);
-        for (final int grantor : some) {
-            new OlderGrantor(file(grantor)).serveAt(servers[grantor], SECRET);
         }
     }
 
