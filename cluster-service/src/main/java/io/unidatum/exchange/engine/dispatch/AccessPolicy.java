@@ -5,7 +5,7 @@ import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.command.SenderCheck;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.RequestTable;
+import io.unidatum.exchange.engine.state.requests.RequestTable;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.ProtocolLimits;

@@ -2,9 +2,9 @@ package io.unidatum.exchange.engine.dispatch;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.assets.Asset;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.order.BalancesEncoder;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;

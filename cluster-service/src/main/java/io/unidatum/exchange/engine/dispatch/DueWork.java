@@ -1,15 +1,15 @@
 package io.unidatum.exchange.engine.dispatch;
 
-import io.unidatum.exchange.engine.state.DeadManTimer;
-import io.unidatum.exchange.engine.state.DeadlineHeap;
-import io.unidatum.exchange.engine.state.Deadlines;
+import io.unidatum.exchange.engine.base.SnapshotBarrier;
+import io.unidatum.exchange.engine.base.Timed;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Expiries;
-import io.unidatum.exchange.engine.state.FirmVolume;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.SnapshotBarrier;
-import io.unidatum.exchange.engine.state.Timed;
-import io.unidatum.exchange.engine.state.WatchedConnection;
+import io.unidatum.exchange.engine.state.accounts.DeadManTimer;
+import io.unidatum.exchange.engine.state.accounts.FirmVolume;
+import io.unidatum.exchange.engine.state.accounts.WatchedConnection;
+import io.unidatum.exchange.engine.state.trading.DeadlineHeap;
+import io.unidatum.exchange.engine.state.trading.Deadlines;
+import io.unidatum.exchange.engine.state.trading.Expiries;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 
 /**
  * Runs all scheduled actions that are due. Orders expire first, so that an expired order cannot trade. They are

@@ -5,7 +5,7 @@ import io.unidatum.exchange.engine.command.MessageCopy;
 import io.unidatum.exchange.engine.command.Session;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.order.BalancesQueryDecoder;
 import io.unidatum.exchange.sbe.order.BatchDecoder;
 import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;

@@ -1,13 +1,13 @@
 package io.unidatum.exchange.engine.dispatch;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.orders.CommandReach;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.OverdueOrders;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 
 /**
  * Removes the overdue orders that would distort the checks of a command: its account's own, and those at the top of the

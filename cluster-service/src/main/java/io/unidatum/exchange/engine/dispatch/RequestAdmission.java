@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine.dispatch;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.RequestStore;
+import io.unidatum.exchange.engine.state.requests.RequestStore;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandProof;
 import io.unidatum.exchange.protocol.ProtocolLimits;

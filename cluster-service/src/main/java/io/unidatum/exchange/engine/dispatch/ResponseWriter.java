@@ -5,8 +5,8 @@ import static io.unidatum.exchange.protocol.LittleEndian.putLong;
 import static io.unidatum.exchange.protocol.LittleEndian.putShort;
 
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.TestedTerms;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.requests.TestedTerms;
 import io.unidatum.exchange.protocol.LittleEndian;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;

@@ -2,8 +2,8 @@ package io.unidatum.exchange.engine.events;
 
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Deadlines;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Deadlines;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.OriginEncoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedEncoder;

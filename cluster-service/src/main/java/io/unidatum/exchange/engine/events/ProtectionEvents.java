@@ -2,11 +2,11 @@ package io.unidatum.exchange.engine.events;
 
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.DeadManTimers;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.RiskLimits;
-import io.unidatum.exchange.engine.state.WatchedConnection;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.accounts.RiskLimits;
+import io.unidatum.exchange.engine.state.accounts.WatchedConnection;
+import io.unidatum.exchange.engine.state.trading.DeadManTimers;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;

@@ -1,16 +1,16 @@
 package io.unidatum.exchange.engine.events;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.event.OrderReducedEncoder;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.events;
 
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.SpendingLimitRegistry;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.funds.SpendingLimitRegistry;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;
 import io.unidatum.exchange.sbe.event.SpendingChangedEncoder;

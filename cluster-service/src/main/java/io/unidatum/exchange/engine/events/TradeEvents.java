@@ -4,10 +4,10 @@ import static io.unidatum.exchange.engine.events.Words.at;
 import static io.unidatum.exchange.engine.events.Words.rest;
 
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.protocol.MessagePacker;
 import io.unidatum.exchange.sbe.common.TradeKind;
 import io.unidatum.exchange.sbe.event.TradeEncoder;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler;
 
 import io.unidatum.exchange.engine.command.Command;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Executes one type of command. */

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine.matching;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.ProgressCounter;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Expiries;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.Purge;
-import io.unidatum.exchange.engine.state.Purges;
+import io.unidatum.exchange.engine.state.trading.Expiries;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.Purge;
+import io.unidatum.exchange.engine.state.trading.Purges;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import java.util.Arrays;
 

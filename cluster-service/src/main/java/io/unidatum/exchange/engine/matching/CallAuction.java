@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine.matching;
 import io.unidatum.exchange.book.Auction;
 import io.unidatum.exchange.engine.events.MarketEvents;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 
 /**
  * Uncrosses a book at the price that maximises volume. If cutting reduce-only orders leaves the book crossed, the

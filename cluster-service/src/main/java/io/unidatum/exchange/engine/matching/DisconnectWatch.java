@@ -2,10 +2,10 @@ package io.unidatum.exchange.engine.matching;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.Money;
+import io.unidatum.exchange.engine.base.Timed;
 import io.unidatum.exchange.engine.events.ProtectionEvents;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Timed;
-import io.unidatum.exchange.engine.state.WatchedConnection;
+import io.unidatum.exchange.engine.state.accounts.WatchedConnection;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 
 /** Implements cancel-on-disconnect by tracking when connections are opened, lost and closed. */

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine.matching;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.rules.PriceCollar;
-import io.unidatum.exchange.engine.state.AccountDetails;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.accounts.AccountDetails;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 
 /**
  * Decides whether a fill-or-kill order fills. A failed search leaves the book unchanged, so a customer could repeat it

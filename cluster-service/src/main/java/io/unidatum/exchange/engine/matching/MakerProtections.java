@@ -1,16 +1,16 @@
 package io.unidatum.exchange.engine.matching;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.FirmEvents;
-import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.MakerProtection;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.MakerProtection;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetMakerProtectionDecoder;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.matching;
 
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 
 /** Notified when an auction has traded or an instrument resumes trading, so that conditional orders can trigger. */
 public interface MarketResumption {

@@ -3,9 +3,9 @@ package io.unidatum.exchange.engine.matching;
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.events.MarketEvents;
-import io.unidatum.exchange.engine.state.Deadlines;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Deadlines;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.order.RejectReason;
 

@@ -1,14 +1,14 @@
 package io.unidatum.exchange.engine.matching;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
-import io.unidatum.exchange.engine.state.AccountOrderLists;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderExtras;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.WatchedConnection;
+import io.unidatum.exchange.engine.state.accounts.WatchedConnection;
+import io.unidatum.exchange.engine.state.trading.AccountOrderLists;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderExtras;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import java.util.Arrays;
 

@@ -2,8 +2,8 @@ package io.unidatum.exchange.engine.matching;
 
 import io.unidatum.exchange.engine.base.IdHeap;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 

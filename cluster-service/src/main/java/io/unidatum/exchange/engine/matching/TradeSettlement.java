@@ -1,21 +1,21 @@
 package io.unidatum.exchange.engine.matching;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.IndexedListener;
 import io.unidatum.exchange.engine.base.Sides;
 import io.unidatum.exchange.engine.events.SpecialOrderEvents;
 import io.unidatum.exchange.engine.events.TradeEvents;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
-import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderExtras;
-import io.unidatum.exchange.engine.state.OrderFunds;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderExtras;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**

@@ -3,9 +3,9 @@ package io.unidatum.exchange.engine.rules;
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.MakerProtection;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.MakerProtection;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /** Checks the conditions that the flags of a new order impose on its entry into the market. */

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine.rules;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.ListType;
 import io.unidatum.exchange.sbe.common.OrderType;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.rules;
 
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.order.RejectReason;
 

@@ -2,9 +2,9 @@ package io.unidatum.exchange.engine.rules;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.engine.base.Money;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.ReferencePrices;
 import io.unidatum.exchange.engine.state.VersionGates;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.ReferencePrices;
 
 /** Computes a market order's protection price, the worst price at which it may trade. */
 public final class ProtectionPrice {

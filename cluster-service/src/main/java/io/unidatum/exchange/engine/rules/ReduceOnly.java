@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine.rules;
 
-import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 
 /** Limits a reduce-only order to the quantity that closes the account's position. */
 public final class ReduceOnly {

@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine.rules;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.BookSide;
-import io.unidatum.exchange.engine.state.AccountOrderLists;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.AccountOrderLists;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.sbe.order.RejectReason;
 
 /**

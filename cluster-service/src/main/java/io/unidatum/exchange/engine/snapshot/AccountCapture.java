@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.AccountBalances;
-import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.AccountRecords;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.accounts.AccountBalances;
+import io.unidatum.exchange.engine.state.accounts.AccountRecords;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
 import java.util.BitSet;
 
 /** Copies each account into a snapshot once, with its balances, positions, connections and trading volume. */

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.AssetRegistry;
-import io.unidatum.exchange.engine.state.Deadlines;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.RiskLimits;
+import io.unidatum.exchange.engine.state.accounts.RiskLimits;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.assets.AssetRegistry;
+import io.unidatum.exchange.engine.state.trading.Deadlines;
 import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.FirmTimerStateEncoder;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.DepositRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.funds.DepositRegistry;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
 import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;

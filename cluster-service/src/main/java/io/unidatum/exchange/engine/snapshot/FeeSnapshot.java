@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.matching.FirmVolumes;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.FirmVolume;
+import io.unidatum.exchange.engine.state.accounts.FirmVolume;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;

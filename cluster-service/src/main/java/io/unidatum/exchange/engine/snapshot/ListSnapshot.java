@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.ClientOrderId;
-import io.unidatum.exchange.engine.state.AccountOrderLists;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.trading.AccountOrderLists;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateEncoder;
 import java.util.ArrayList;

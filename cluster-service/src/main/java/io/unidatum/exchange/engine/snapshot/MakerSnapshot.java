@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
-import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.MakerProtection;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.MakerProtection;
 import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerFillStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import java.util.BitSet;
 
 /** Copies each order that was open when a snapshot began exactly once, with a sort key that preserves its priority. */

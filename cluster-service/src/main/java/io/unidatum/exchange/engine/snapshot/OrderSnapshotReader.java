@@ -1,20 +1,20 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import static io.unidatum.exchange.engine.snapshot.SnapshotReader.check;
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.rules.OrderRules;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderKind;
-import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderKind;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;

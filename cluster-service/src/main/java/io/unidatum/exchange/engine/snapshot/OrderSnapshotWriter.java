@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.ClientOrderId;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
 import io.unidatum.exchange.engine.state.SelfTrades;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.RiskLimits;
-import io.unidatum.exchange.engine.state.WatchedConnection;
+import io.unidatum.exchange.engine.state.accounts.RiskLimits;
+import io.unidatum.exchange.engine.state.accounts.WatchedConnection;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.OpenConnectionStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.PositionStateEncoder;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.RecordTable;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Withdrawal;
+import io.unidatum.exchange.engine.state.funds.Withdrawal;
 import io.unidatum.exchange.protocol.StateQuery;
 import java.util.PrimitiveIterator;
 import java.util.TreeMap;

@@ -1,18 +1,18 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.Keys;
 import io.unidatum.exchange.engine.matching.TradeSettlement;
-import io.unidatum.exchange.engine.state.ApiKeys;
-import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.AssetDescription;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.InstrumentTerms;
-import io.unidatum.exchange.engine.state.Lifecycle;
+import io.unidatum.exchange.engine.state.accounts.ApiKeys;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.assets.AssetDescription;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.InstrumentTerms;
+import io.unidatum.exchange.engine.state.trading.Lifecycle;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;

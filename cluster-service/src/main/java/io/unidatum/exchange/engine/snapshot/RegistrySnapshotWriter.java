@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.base.Permissions;
-import io.unidatum.exchange.engine.state.ApiKeys;
-import io.unidatum.exchange.engine.state.Asset;
-import io.unidatum.exchange.engine.state.Deadlines;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.Lifecycle;
-import io.unidatum.exchange.engine.state.Principals;
+import io.unidatum.exchange.engine.state.accounts.ApiKeys;
+import io.unidatum.exchange.engine.state.accounts.Principals;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.trading.Deadlines;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.Lifecycle;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.RequestTable.PAGE_RECORDS;
+import static io.unidatum.exchange.engine.state.requests.RequestTable.PAGE_RECORDS;
 
-import io.unidatum.exchange.engine.state.RequestStore;
-import io.unidatum.exchange.engine.state.RequestTable;
-import io.unidatum.exchange.engine.state.RequestWheel;
+import io.unidatum.exchange.engine.state.requests.RequestStore;
+import io.unidatum.exchange.engine.state.requests.RequestTable;
+import io.unidatum.exchange.engine.state.requests.RequestWheel;
 
 /**
  * Copies the requests that were stored when a snapshot began. It records the end of each list of the

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.RequestCodes;
-import io.unidatum.exchange.engine.state.RequestStore;
-import io.unidatum.exchange.engine.state.RequestTable;
+import io.unidatum.exchange.engine.state.requests.RequestCodes;
+import io.unidatum.exchange.engine.state.requests.RequestStore;
+import io.unidatum.exchange.engine.state.requests.RequestTable;
 import io.unidatum.exchange.sbe.snapshot.RequestStateEncoder;
 
 /** Writes the remembered requests. */

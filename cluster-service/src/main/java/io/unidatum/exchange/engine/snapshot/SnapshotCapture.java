@@ -1,12 +1,12 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import io.unidatum.exchange.engine.state.ApiKeys;
+import io.unidatum.exchange.engine.base.SnapshotBarrier;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.Sender;
-import io.unidatum.exchange.engine.state.SnapshotBarrier;
-import io.unidatum.exchange.engine.state.Withdrawal;
-import io.unidatum.exchange.engine.state.WithdrawalDays;
+import io.unidatum.exchange.engine.state.accounts.ApiKeys;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.funds.Withdrawal;
+import io.unidatum.exchange.engine.state.funds.WithdrawalDays;
+import io.unidatum.exchange.engine.state.requests.Sender;
 import io.unidatum.exchange.protocol.SnapshotOrder;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.base.EngineLimits;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 
 /**
  * Checks that the totals copied by a {@link SnapshotCapture} match those of the state when the snapshot began. If a

@@ -2,9 +2,9 @@ package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.AccountPosition;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderEncoder;
 import java.util.Arrays;

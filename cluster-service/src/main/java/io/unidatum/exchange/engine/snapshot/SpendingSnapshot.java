@@ -1,11 +1,11 @@
 package io.unidatum.exchange.engine.snapshot;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
-import io.unidatum.exchange.engine.state.ApiKeys;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.accounts.ApiKeys;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Withdrawal;
-import io.unidatum.exchange.engine.state.WithdrawalDays;
-import io.unidatum.exchange.engine.state.WithdrawalRules;
-import io.unidatum.exchange.engine.state.Withdrawals;
+import io.unidatum.exchange.engine.state.funds.Withdrawal;
+import io.unidatum.exchange.engine.state.funds.WithdrawalDays;
+import io.unidatum.exchange.engine.state.funds.WithdrawalRules;
+import io.unidatum.exchange.engine.state.funds.Withdrawals;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.WithdrawalCounterStateEncoder;

@@ -1,10 +1,35 @@
 package io.unidatum.exchange.engine.state;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.base.KeyedHash;
+import io.unidatum.exchange.engine.base.SnapshotBarrier;
 import io.unidatum.exchange.engine.journal.JournalRetention;
+import io.unidatum.exchange.engine.state.accounts.AccountDetails;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.accounts.ApiKeys;
+import io.unidatum.exchange.engine.state.accounts.Principals;
+import io.unidatum.exchange.engine.state.assets.AssetRegistry;
+import io.unidatum.exchange.engine.state.funds.DepositRegistry;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.funds.SpendingLimitRegistry;
+import io.unidatum.exchange.engine.state.funds.Withdrawals;
+import io.unidatum.exchange.engine.state.requests.RequestStore;
+import io.unidatum.exchange.engine.state.requests.Senders;
+import io.unidatum.exchange.engine.state.trading.AccountOrderLists;
+import io.unidatum.exchange.engine.state.trading.AccountPositions;
+import io.unidatum.exchange.engine.state.trading.Connections;
+import io.unidatum.exchange.engine.state.trading.DeadManTimers;
+import io.unidatum.exchange.engine.state.trading.Deadlines;
+import io.unidatum.exchange.engine.state.trading.InstrumentRegistry;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OpenOrders;
+import io.unidatum.exchange.engine.state.trading.OpenQuantities;
+import io.unidatum.exchange.engine.state.trading.OrderExtras;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.Purges;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReservedAccounts;

@@ -1,5 +1,9 @@
 package io.unidatum.exchange.engine.state;
 
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.trading.TriggerBook;
 import io.unidatum.exchange.sbe.common.OrderPlace;
 import org.agrona.collections.IntArrayList;
 
@@ -27,7 +31,7 @@ public final class OrderConversion {
     /**
      * Converts the instrument. Call this once.
      *
-     * @param open all its open orders, which must fit the new units, and have passed the {@link SnapshotBarrier}.
+     * @param open all its open orders, which must fit the new units, and have passed the {@code SnapshotBarrier}.
      */
     public void convert(final IntArrayList open, final long tickSize, final long lotSize) {
         final IntArrayList resting = new IntArrayList();

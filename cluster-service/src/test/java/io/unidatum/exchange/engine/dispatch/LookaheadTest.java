@@ -17,7 +17,7 @@ import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
 import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.protocol.CommandGroupWriter;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.CommandRules;

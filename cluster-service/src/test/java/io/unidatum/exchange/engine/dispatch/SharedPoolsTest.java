@@ -13,7 +13,7 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.ModelReplay;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Senders;
+import io.unidatum.exchange.engine.state.requests.Senders;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.Resource;

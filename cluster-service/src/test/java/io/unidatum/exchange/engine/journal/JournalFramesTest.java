@@ -8,7 +8,7 @@ import io.unidatum.exchange.engine.fixture.Event;
 import io.unidatum.exchange.engine.fixture.RecordedJournal;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;

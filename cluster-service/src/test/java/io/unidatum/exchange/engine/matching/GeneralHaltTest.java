@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

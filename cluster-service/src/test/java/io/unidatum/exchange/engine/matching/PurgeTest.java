@@ -8,7 +8,7 @@ import static io.unidatum.exchange.engine.fixture.MarketFixture.MAKER;
 import static io.unidatum.exchange.engine.fixture.MarketFixture.TAKER;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.limit;
 import static io.unidatum.exchange.engine.fixture.OrderMessage.stop;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 import static io.unidatum.exchange.sbe.common.Side.BUY;
 import static io.unidatum.exchange.sbe.common.Side.SELL;
 import static io.unidatum.exchange.sbe.order.RejectReason.OVERLOADED;

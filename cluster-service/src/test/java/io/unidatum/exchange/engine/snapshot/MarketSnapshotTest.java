@@ -9,7 +9,7 @@ import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.RecordedJournal;
-import io.unidatum.exchange.engine.state.Instrument;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.List;
 import java.util.function.Consumer;

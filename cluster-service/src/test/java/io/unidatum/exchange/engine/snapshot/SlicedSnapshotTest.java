@@ -16,7 +16,7 @@ import io.unidatum.exchange.engine.fixture.SlicedSnapshot;
 import io.unidatum.exchange.engine.fixture.StepWriter;
 import io.unidatum.exchange.engine.fixture.Steps;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.RequestStore;
+import io.unidatum.exchange.engine.state.requests.RequestStore;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.SpendingPeriod;

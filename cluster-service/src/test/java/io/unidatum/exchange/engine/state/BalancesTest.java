@@ -3,6 +3,8 @@ package io.unidatum.exchange.engine.state;
 import static io.unidatum.exchange.testing.property.Generators.integers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.assets.AssetRegistry;
 import io.unidatum.exchange.testing.property.Property;
 import java.util.HashMap;
 import java.util.Map;

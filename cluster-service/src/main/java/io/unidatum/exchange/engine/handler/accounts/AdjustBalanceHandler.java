@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.base.FixedText;
@@ -12,9 +12,9 @@ import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.events.BalanceNote;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.journal.JournalFramer;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.order.AdjustBalanceDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;

@@ -4,8 +4,8 @@ import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.Withdrawal;
+import io.unidatum.exchange.engine.state.funds.Withdrawal;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.order.CancelWithdrawalDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 

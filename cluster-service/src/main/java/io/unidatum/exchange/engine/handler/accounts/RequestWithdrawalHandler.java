@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.Ascii;
 import io.unidatum.exchange.engine.base.EngineLimits;
@@ -10,14 +10,14 @@ import io.unidatum.exchange.engine.base.Utf8Field;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
-import io.unidatum.exchange.engine.state.AccountRegistry;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.Withdrawal;
-import io.unidatum.exchange.engine.state.WithdrawalDays;
-import io.unidatum.exchange.engine.state.WithdrawalRules;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.funds.Withdrawal;
+import io.unidatum.exchange.engine.state.funds.WithdrawalDays;
+import io.unidatum.exchange.engine.state.funds.WithdrawalRules;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
 

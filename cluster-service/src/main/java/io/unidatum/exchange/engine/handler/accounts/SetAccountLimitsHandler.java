@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.handler.accounts;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.command.Command;
@@ -8,11 +8,11 @@ import io.unidatum.exchange.engine.events.ProtectionEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.RiskLimits;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.accounts.RiskLimits;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.engine.handler.admin;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.order.RaiseIdsDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 

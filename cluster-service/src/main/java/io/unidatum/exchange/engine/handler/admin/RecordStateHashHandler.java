@@ -9,7 +9,7 @@ import io.unidatum.exchange.engine.snapshot.SnapshotMessageSink;
 import io.unidatum.exchange.engine.snapshot.SnapshotOutput;
 import io.unidatum.exchange.engine.snapshot.SnapshotWriter;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.order.RejectReason;

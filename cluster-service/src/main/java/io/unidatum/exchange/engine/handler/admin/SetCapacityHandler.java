@@ -6,7 +6,7 @@ import io.unidatum.exchange.engine.events.AdminEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.state.CapacityRules;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.order.RejectReason;

@@ -8,7 +8,7 @@ import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.journal.JournalRetention;
 import io.unidatum.exchange.engine.rules.OmittedSettings;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetRetentionDecoder;
 

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 import static io.unidatum.exchange.protocol.LittleEndian.getLong;
 
 import io.unidatum.exchange.engine.base.Money;
@@ -17,17 +17,17 @@ import io.unidatum.exchange.engine.rules.OrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.rules.SideCapacity;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderExtras;
-import io.unidatum.exchange.engine.state.OrderFunds;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
-import io.unidatum.exchange.engine.state.TriggerBook;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderExtras;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.trading.TriggerBook;
 import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.protocol.ProtocolLimits;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.Prevention;
 import io.unidatum.exchange.engine.base.ClientOrderId;
@@ -12,16 +12,16 @@ import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.journal.JournalFramer;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.rules.CurrentRates;
-import io.unidatum.exchange.engine.state.AccountPosition;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.MakerProtection;
-import io.unidatum.exchange.engine.state.OrderFunds;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.Outcome;
-import io.unidatum.exchange.engine.state.Quotes;
 import io.unidatum.exchange.engine.state.SelfTrades;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.trading.AccountPosition;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.MakerProtection;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.Quotes;
 import io.unidatum.exchange.protocol.QuoteSummary;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.MassQuoteDecoder;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.engine.base.ClientOrderId;
@@ -17,15 +17,15 @@ import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.ReduceOnly;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.rules.SideCapacity;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderFunds;
-import io.unidatum.exchange.engine.state.OrderKind;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.Outcome;
 import io.unidatum.exchange.engine.state.SelfTrades;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderKind;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;

@@ -1,20 +1,20 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import static io.unidatum.exchange.engine.state.AccountRecords.NO_ACCOUNT;
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.engine.base.Money;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.rules.SideCapacity;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.OrderFunds;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.Outcome;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.requests.Outcome;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.order.RejectReason;
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
 
 import io.unidatum.exchange.book.PriceLevel;
 import io.unidatum.exchange.engine.base.ClientOrderId;
@@ -12,15 +12,15 @@ import io.unidatum.exchange.engine.rules.MarketAccess;
 import io.unidatum.exchange.engine.rules.NewOrderRules;
 import io.unidatum.exchange.engine.rules.ProtectionPrice;
 import io.unidatum.exchange.engine.rules.RiskRules;
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderKind;
-import io.unidatum.exchange.engine.state.OrderRecords;
 import io.unidatum.exchange.engine.state.SelfTrades;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
-import io.unidatum.exchange.engine.state.TrailingStops;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderKind;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.trading.TrailingStops;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CommandHeaderDecoder;
 import io.unidatum.exchange.sbe.common.GroupSizeEncodingDecoder;

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import io.unidatum.exchange.engine.state.AccountRegistry;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.Instrument;
-import io.unidatum.exchange.engine.state.OrderKind;
-import io.unidatum.exchange.engine.state.OrderRecords;
+import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
+import io.unidatum.exchange.engine.state.trading.Instrument;
+import io.unidatum.exchange.engine.state.trading.OrderKind;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.protocol.FeeSchedule;
 
 /** Creates orders with their firm's fee rates. The id and hold are assigned later, on acceptance. */

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.engine.handler.orders;
 
-import static io.unidatum.exchange.engine.state.OrderRecords.NO_ORDER;
-import static io.unidatum.exchange.engine.state.SpecialTermRecords.NO_INDEX;
+import static io.unidatum.exchange.engine.state.trading.OrderRecords.NO_ORDER;
+import static io.unidatum.exchange.engine.state.trading.SpecialTermRecords.NO_INDEX;
 
 import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.book.PriceLevel;
@@ -9,14 +9,14 @@ import io.unidatum.exchange.engine.base.OrderFlag;
 import io.unidatum.exchange.engine.matching.Exits;
 import io.unidatum.exchange.engine.matching.OrderExecution;
 import io.unidatum.exchange.engine.matching.StopLosses;
-import io.unidatum.exchange.engine.state.Asset;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.KeySpendingLimit;
-import io.unidatum.exchange.engine.state.ListTerms;
-import io.unidatum.exchange.engine.state.OrderExtras;
-import io.unidatum.exchange.engine.state.OrderFunds;
-import io.unidatum.exchange.engine.state.OrderRecords;
-import io.unidatum.exchange.engine.state.SpecialTermRecords;
+import io.unidatum.exchange.engine.state.assets.Asset;
+import io.unidatum.exchange.engine.state.funds.KeySpendingLimit;
+import io.unidatum.exchange.engine.state.funds.OrderFunds;
+import io.unidatum.exchange.engine.state.trading.ListTerms;
+import io.unidatum.exchange.engine.state.trading.OrderExtras;
+import io.unidatum.exchange.engine.state.trading.OrderRecords;
+import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
 import io.unidatum.exchange.sbe.common.CancelReason;
 
 /**

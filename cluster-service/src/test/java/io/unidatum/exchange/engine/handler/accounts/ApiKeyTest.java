@@ -7,7 +7,7 @@ import io.unidatum.exchange.engine.ExchangeStateMachine;
 import io.unidatum.exchange.engine.PrincipalKey;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.ApiKeys.ApiKey;
+import io.unidatum.exchange.engine.state.accounts.ApiKeys.ApiKey;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.KeyOwner;

@@ -12,7 +12,7 @@ import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.AssetDescription;
+import io.unidatum.exchange.engine.state.assets.AssetDescription;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;

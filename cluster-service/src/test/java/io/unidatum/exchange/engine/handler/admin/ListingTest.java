@@ -23,7 +23,7 @@ import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.OcoMessage;
 import io.unidatum.exchange.engine.fixture.Response;
-import io.unidatum.exchange.engine.state.AssetDescription;
+import io.unidatum.exchange.engine.state.assets.AssetDescription;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;

@@ -9,7 +9,7 @@ import io.unidatum.exchange.book.BookSide;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.state.ExchangeState;
-import io.unidatum.exchange.engine.state.OrderKind;
+import io.unidatum.exchange.engine.state.trading.OrderKind;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.TimeInForce;
 import io.unidatum.exchange.testing.Slow;

@@ -16,7 +16,7 @@ import io.unidatum.exchange.engine.fixture.Invariants;
 import io.unidatum.exchange.engine.fixture.MarketFixture;
 import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.fixture.TraderCommands.Level;
-import io.unidatum.exchange.engine.state.Quotes;
+import io.unidatum.exchange.engine.state.trading.Quotes;
 import io.unidatum.exchange.protocol.QuoteSummary;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.order.RejectReason;

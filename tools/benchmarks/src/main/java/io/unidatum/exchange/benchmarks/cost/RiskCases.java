@@ -13,7 +13,7 @@ import static io.unidatum.exchange.sbe.order.RejectReason.UNKNOWN_INSTRUMENT;
 import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.fixture.Commands;
 import io.unidatum.exchange.engine.fixture.EngineFixture;
-import io.unidatum.exchange.engine.state.Sender;
+import io.unidatum.exchange.engine.state.requests.Sender;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ValidUntil;

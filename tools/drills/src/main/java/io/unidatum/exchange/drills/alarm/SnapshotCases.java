@@ -6,7 +6,7 @@ import java.time.Duration;
 /** The alert case for a node whose state differs. Only a defect causes that, so a debugger changes the state. */
 final class SnapshotCases {
     private static final String STATE_MACHINE = "exchange";
-    private static final String LIFECYCLE = "io.unidatum.exchange.engine.state.Lifecycle";
+    private static final String LIFECYCLE = "io.unidatum.exchange.engine.state.trading.Lifecycle";
 
     /** Snapshots hold this flag. Only a general halt reads it, so the nodes' journals stay equal. */
     private static final String FLAG = "keepsStatus";
