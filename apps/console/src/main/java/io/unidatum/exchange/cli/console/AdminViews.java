@@ -2,10 +2,10 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.ClusterWithdrawal;
-import io.unidatum.exchange.cli.operator.admin.Payability;
-import io.unidatum.exchange.cli.operator.admin.PaymentObstacle;
-import io.unidatum.exchange.cli.operator.admin.WithdrawalStanding;
+import io.unidatum.exchange.cli.operator.admin.withdrawals.ClusterWithdrawal;
+import io.unidatum.exchange.cli.operator.admin.withdrawals.Payability;
+import io.unidatum.exchange.cli.operator.admin.withdrawals.PaymentObstacle;
+import io.unidatum.exchange.cli.operator.admin.withdrawals.WithdrawalStanding;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.client.view.AccountView;

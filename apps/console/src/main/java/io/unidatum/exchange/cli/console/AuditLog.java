@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.ActionForm;
+import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

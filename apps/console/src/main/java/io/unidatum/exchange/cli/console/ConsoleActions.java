@@ -1,10 +1,10 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.Declaration;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
+import io.unidatum.exchange.cli.operator.admin.action.Declaration;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

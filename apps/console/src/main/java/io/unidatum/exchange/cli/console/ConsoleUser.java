@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.Passwords;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.serving.Serving;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.console;
 
-import io.unidatum.exchange.cli.operator.admin.Approval;
-import io.unidatum.exchange.cli.operator.admin.Movement;
+import io.unidatum.exchange.cli.operator.admin.action.Approval;
+import io.unidatum.exchange.cli.operator.admin.action.Movement;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.time.Duration;
 import java.time.InstantSource;

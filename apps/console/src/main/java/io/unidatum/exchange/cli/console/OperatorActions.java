@@ -1,14 +1,14 @@
 package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.Approval;
-import io.unidatum.exchange.cli.operator.admin.Declaration;
-import io.unidatum.exchange.cli.operator.admin.Fate;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
-import io.unidatum.exchange.cli.operator.admin.Topic;
-import io.unidatum.exchange.cli.operator.admin.Words;
+import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
+import io.unidatum.exchange.cli.operator.admin.action.Approval;
+import io.unidatum.exchange.cli.operator.admin.action.Declaration;
+import io.unidatum.exchange.cli.operator.admin.action.Fate;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.Topic;
+import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.time.InstantSource;
 import java.util.List;

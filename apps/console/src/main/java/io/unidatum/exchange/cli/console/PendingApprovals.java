@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

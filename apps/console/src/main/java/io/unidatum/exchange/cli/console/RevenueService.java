@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.FeeSource;
+import io.unidatum.exchange.cli.operator.admin.funds.FeeSource;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.ledger.revenue.RevenueReport;
 import io.unidatum.exchange.ledger.revenue.RevenueReport.Grouping;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.driver.RestResponse;
 import org.junit.jupiter.api.Test;
 

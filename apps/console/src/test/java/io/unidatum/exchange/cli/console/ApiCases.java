@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.accounts.OneTimeCodes;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;

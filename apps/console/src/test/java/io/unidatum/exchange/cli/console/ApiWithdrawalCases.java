@@ -6,7 +6,7 @@ import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdraw
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.accounts.OneTimeCodes;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.fixtures.web.Browser;
 import java.nio.file.Path;
 import java.time.Instant;

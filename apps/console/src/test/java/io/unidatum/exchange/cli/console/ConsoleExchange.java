@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.console;
 
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.accounts.Passwords;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;

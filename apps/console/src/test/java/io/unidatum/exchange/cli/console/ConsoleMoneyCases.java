@@ -5,7 +5,7 @@ import static io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster.USD;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.requestWithdrawal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static io.unidatum.exchange.cli.console.ConsoleExchange.ONE;
 import static io.unidatum.exchange.fixtures.cluster.TestCommands.limitOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.sbe.common.Side;
 import java.sql.SQLException;
 import java.util.List;

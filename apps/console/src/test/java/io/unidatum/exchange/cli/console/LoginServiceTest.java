@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.unidatum.exchange.accounts.OneTimeCodes;
 import io.unidatum.exchange.accounts.Passwords;
 import io.unidatum.exchange.accounts.RequestRefusal;
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.nio.file.Files;
 import java.nio.file.Path;

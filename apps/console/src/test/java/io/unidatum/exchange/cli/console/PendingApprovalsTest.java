@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.unidatum.exchange.cli.operator.admin.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

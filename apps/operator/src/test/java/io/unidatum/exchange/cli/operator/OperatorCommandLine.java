@@ -2,15 +2,15 @@ package io.unidatum.exchange.cli.operator;
 
 import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
-import io.unidatum.exchange.cli.operator.admin.PromoteCommand;
-import io.unidatum.exchange.cli.operator.admin.SettlementCommand;
-import io.unidatum.exchange.cli.operator.admin.UpgradeCommand;
 import io.unidatum.exchange.cli.operator.backup.BackupKeyCommand;
 import io.unidatum.exchange.cli.operator.history.HistoryCommand;
 import io.unidatum.exchange.cli.operator.journal.JournalCommand;
+import io.unidatum.exchange.cli.operator.recovery.PromoteCommand;
+import io.unidatum.exchange.cli.operator.recovery.SettlementCommand;
 import io.unidatum.exchange.cli.operator.status.HealthCommand;
 import io.unidatum.exchange.cli.operator.status.LogsCommand;
 import io.unidatum.exchange.cli.operator.status.StatusCommand;
+import io.unidatum.exchange.cli.operator.upgrade.UpgradeCommand;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.devnet.EthereumSettings;
-import io.unidatum.exchange.cli.operator.admin.StandardExchange;
+import io.unidatum.exchange.cli.operator.admin.cluster.StandardExchange;
 import io.unidatum.exchange.network.address.Addresses;
 import io.unidatum.exchange.network.file.NetworkFile;
 import io.unidatum.exchange.network.keys.MasterSeed;

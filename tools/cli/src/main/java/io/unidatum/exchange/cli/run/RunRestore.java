@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.backup.PostgresDump;
 import io.unidatum.exchange.cli.operator.journal.OldJournals;
-import io.unidatum.exchange.cli.operator.recovery.Repair;
+import io.unidatum.exchange.cli.operator.recovery.losses.Repair;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.DurableFiles;

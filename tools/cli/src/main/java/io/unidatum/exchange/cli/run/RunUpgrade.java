@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.DataUpgrade;
+import io.unidatum.exchange.cli.operator.upgrade.DataUpgrade;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.protocol.EncodingVersions;

@@ -5,7 +5,7 @@ import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
 import io.unidatum.exchange.cli.memory.ProcessReport;
-import io.unidatum.exchange.cli.operator.admin.Bootstrap;
+import io.unidatum.exchange.cli.operator.admin.cluster.Bootstrap;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.ProcessNames;

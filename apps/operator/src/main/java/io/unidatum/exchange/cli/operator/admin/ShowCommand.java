@@ -1,6 +1,14 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.accounts.FirmTables;
+import io.unidatum.exchange.cli.operator.admin.accounts.OrderTable;
+import io.unidatum.exchange.cli.operator.admin.accounts.RiskTables;
+import io.unidatum.exchange.cli.operator.admin.action.Durations;
+import io.unidatum.exchange.cli.operator.admin.action.ListingCommand;
+import io.unidatum.exchange.cli.operator.admin.action.Table;
+import io.unidatum.exchange.cli.operator.admin.markets.AssetFormat;
+import io.unidatum.exchange.cli.operator.admin.markets.StatusActions;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.client.view.AccountView;

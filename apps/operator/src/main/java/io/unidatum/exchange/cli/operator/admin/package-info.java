@@ -1,8 +1,5 @@
 /**
- * Operator commands that change or inspect a running cluster.
- *
- * <p>{@link io.unidatum.exchange.cli.operator.admin.AdminRequests} builds cluster commands, and
- * {@link io.unidatum.exchange.cli.operator.admin.OperatorClient} sends them with the operator's key.
- * {@link io.unidatum.exchange.cli.operator.admin.Bootstrap} uses both to initialise a new exchange.
+ * The command {@code exchange admin}, which lists the actions of the packages below. {@code AdminRunner} runs the same
+ * actions for the operators' page.
  */
 package io.unidatum.exchange.cli.operator.admin;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.operator.backup;
 import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.settlement.PreviousLedger;
+import io.unidatum.exchange.cli.operator.recovery.losses.PreviousLedger;
 import io.unidatum.exchange.cli.settings.AeronPath;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.operator.deploy;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.operator.admin.Bootstrap;
+import io.unidatum.exchange.cli.operator.admin.cluster.Bootstrap;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.NeedsAllCommands;

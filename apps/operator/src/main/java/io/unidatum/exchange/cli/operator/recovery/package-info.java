@@ -1,5 +1,5 @@
 /**
- * Finds the changes that a restore or a takeover has lost, by comparing the replaced database with the restored one.
- * This package uses only PostgreSQL. The package {@code admin} sends the commands that repair the cluster's state.
+ * Repairs what a restore or a takeover has lost: {@code settlement adopt} and {@code promote}. Start with
+ * {@code RecoveryRun}. The package {@code losses} finds what is to be repaired.
  */
 package io.unidatum.exchange.cli.operator.recovery;

@@ -1,4 +1,2 @@
-/**
- * Operator tools for the chains: settlement proofs, node tests, returns from cold storage and recovery after a restore.
- */
+/** Operator tools for the chains: settlement proofs, node tests and returns from cold storage. */
 package io.unidatum.exchange.cli.operator.settlement;

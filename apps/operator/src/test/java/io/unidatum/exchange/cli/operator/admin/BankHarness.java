@@ -1,6 +1,7 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
+import io.unidatum.exchange.cli.operator.admin.action.OneTimeCommand;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
@@ -24,10 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the operator's commands against a node and a ledger, which the tests of one class share. */
-abstract class BankHarness {
-    static Path folder;
-    static TestDatabase database;
-    static InProcessExchange exchange;
+public abstract class BankHarness {
+    public static Path folder;
+    public static TestDatabase database;
+    public static InProcessExchange exchange;
     static Map<String, String> environment;
 
     @BeforeAll
@@ -47,7 +48,7 @@ abstract class BankHarness {
     }
 
     /** Imports a file, and confirms its reading. */
-    static String importFile(final String content, final String... options) throws IOException {
+    public static String importFile(final String content, final String... options) throws IOException {
         return importAsIs(
                 content,
                 Stream.concat(Stream.of("--confirm"), Stream.of(options)).toArray(String[]::new));
@@ -69,7 +70,7 @@ abstract class BankHarness {
     }
 
     /** Returns the amount, reference and label of each deposit that has a reference. */
-    static List<String> deposits(final long account) throws SQLException {
+    public static List<String> deposits(final long account) throws SQLException {
         try (Connection connection = DriverManager.getConnection(database.url(), TestPostgres.USER, "")) {
             OneTimeCommand.awaitLedger(connection, exchange.commit(TestCommands.recordStateHash()));
             return Sql.list(
@@ -81,7 +82,7 @@ abstract class BankHarness {
         }
     }
 
-    static String admin(final String... words) {
+    public static String admin(final String... words) {
         final String[] arguments =
                 Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
         final StringWriter out = new StringWriter();

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** The settings with which {@code exchange admin} reaches a test's node and ledger. */
-final class OperatorEnvironment {
+public final class OperatorEnvironment {
     private OperatorEnvironment() {}
 
     /** Saves the operator's key in the folder, and returns the settings. */
-    static Map<String, String> of(final InProcessExchange exchange, final TestDatabase database, final Path folder)
-            throws IOException {
+    public static Map<String, String> of(
+            final InProcessExchange exchange, final TestDatabase database, final Path folder) throws IOException {
         final Path key = folder.resolve("operator.key");
         exchange.cluster().operatorKey().save(key);
         return Map.ofEntries(

@@ -3,6 +3,8 @@ package io.unidatum.exchange.cli.operator.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
+import io.unidatum.exchange.cli.operator.admin.funds.ImportAction;
+import io.unidatum.exchange.cli.operator.admin.funds.ImportProgress;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
 import io.unidatum.exchange.runtime.postgres.Sql;

@@ -1,0 +1,252 @@
+package io.unidatum.exchange.cli.operator.admin.cluster;
+
+import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
+import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
+import io.unidatum.exchange.cli.operator.admin.action.Approval;
+import io.unidatum.exchange.cli.operator.admin.action.Declaration;
+import io.unidatum.exchange.cli.operator.admin.action.Fate;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
+import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.Topic;
+import io.unidatum.exchange.cli.operator.admin.action.Words;
+import io.unidatum.exchange.cli.operator.state.ViewLoader;
+import io.unidatum.exchange.cli.running.Health;
+import io.unidatum.exchange.cli.settings.GatewaySettings;
+import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
+import io.unidatum.exchange.cli.settings.UsesRunningSettings;
+import io.unidatum.exchange.client.CommandResult;
+import io.unidatum.exchange.client.journal.JournalHandler;
+import io.unidatum.exchange.client.view.PrincipalView;
+import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.protocol.StateHashes;
+import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.DirectBuffer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Actions on the cluster itself. */
+public final class ClusterActions {
+    private ClusterActions() {}
+
+    @Command(name = "principal", description = "Gives a public key a role, or takes it away.")
+    public static final class Principal extends AdminAction {
+        public static final String DISABLE = "--disable";
+
+        @Parameters(index = "0", paramLabel = "ROLE", description = "gateway, adapter, operator, node or accounts")
+        private Role role;
+
+        @Parameters(index = "1", paramLabel = "PUBLIC_KEY", description = "64 hex digits, as 'exchange keygen' prints")
+        private String publicKey;
+
+        @Option(names = DISABLE, description = "Take the role away")
+        private boolean disable;
+
+        @Override
+        protected Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.GIVES_ACCESS,
+                    Fate.APPLIED_AGAIN,
+                    new Words(Topic.ACCESS, "Give a key a role")
+                            .field("ROLE", "Role", "")
+                            .field("PUBLIC_KEY", "Public key", "64 hex digits.")
+                            .field(DISABLE, "Take the role away", ""));
+        }
+
+        @Override
+        public void run(final OperatorClient client) {
+            final byte[] key = InitAction.publicKey(publicKey);
+            requireOwnRole(view().principal(HexFormat.of().formatHex(key)));
+            propose(
+                    client,
+                    (disable ? "Stop accepting" : "Accept") + " the key " + publicKey + " for the role " + role);
+            applyAndReport(
+                    client,
+                    AdminRequests.setPrincipal(
+                            key, io.unidatum.exchange.sbe.common.Role.valueOf(role.name()), !disable),
+                    "The key " + publicKey + " is " + (disable ? "no longer " : "") + "accepted for the role " + role);
+        }
+
+        /** A key has one role, so naming another would end it. A mistyped key must not pass for a revoked one. */
+        private void requireOwnRole(final PrincipalView present) {
+            if (present == null && disable) {
+                throw new UserError("this key has never had a role: see 'exchange admin show principals'");
+            }
+            if (present != null && present.enabled() && !present.role().name().equals(role.name())) {
+                throw new UserError("this key has the role " + present.role() + ": take that away first");
+            }
+        }
+
+        private enum Role {
+            OPERATOR,
+            GATEWAY,
+            ADAPTER,
+            NODE,
+            ACCOUNTS
+        }
+    }
+
+    @Command(
+            name = "snapshot",
+            description = "Takes a snapshot on all nodes, so that they restart quickly. Trading goes on meanwhile.")
+    public static final class Snapshot extends AdminAction {
+
+        @Override
+        protected Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.UNAFFECTED,
+                    new Words(Topic.CLUSTER, "Take a snapshot"));
+        }
+
+        @Override
+        public void run(final OperatorClient client) {
+            final SnapshotPauses pauses = SnapshotPauses.request(client, cluster.members());
+            out().println("All nodes are taking a snapshot");
+            out().flush();
+            pauses.report(out()::println);
+        }
+    }
+
+    @Command(
+            name = "state-hash",
+            description = {
+                "Records a hash of the state in the journal, compares it on all nodes that answer, and prints it.",
+                "For a large state, it takes a snapshot and prints the hash of that."
+            })
+    public static final class StateHash extends AdminAction {
+
+        @Override
+        protected Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.UNAFFECTED,
+                    new Words(Topic.CLUSTER, "Record a hash of the state"));
+        }
+
+        @Override
+        public void run(final OperatorClient client) {
+            propose(client, "Record a hash of the state, and compare it on all nodes");
+            final CommandResult result = apply(client, CommandEncoder::recordStateHash);
+            final Map<Integer, Long> hashes = recordedHashes(result);
+            if (!hashes.isEmpty()) {
+                out().println(NodeStateHashes.compareRecorded(
+                        hashes, result.lastSequence(), cluster.members().size()));
+                return;
+            }
+            final SnapshotPauses snapshots = SnapshotPauses.request(client, cluster.members());
+            out().println(NodeStateHashes.compare(
+                    snapshots.completed(), cluster.members().size()));
+        }
+
+        /** Returns the hash in the journal of each node that answers; none if the state is too large for one. */
+        private Map<Integer, Long> recordedHashes(final CommandResult result) {
+            final Map<Integer, Long> hashes = new TreeMap<>();
+            for (final MemberEndpoints member : cluster.members()) {
+                if (Health.ofPatiently(member.status()).node().journal().lastSequence() == null) {
+                    continue;
+                }
+                final AtomicReference<Long> hash = new AtomicReference<>();
+                new ViewLoader(List.of(member), network.ownHost())
+                        .replayRange(
+                                result.firstSequence() - 1,
+                                result.lastSequence(),
+                                new HashHandler(result.lastSequence(), hash));
+                if (hash.get() == null) {
+                    return Map.of();
+                }
+                hashes.put(member.memberId(), hash.get());
+            }
+            return hashes;
+        }
+    }
+
+    @Command(
+            name = "encoding-version",
+            description = {
+                "Switches on the features of a new encoding version, after every process has been upgraded.",
+                "All nodes must answer and know the version. So must every running gateway, ledger adapter and "
+                        + "market data publisher.",
+                "There is no way back. New exchanges have version " + Bootstrap.ENCODING_VERSION + "."
+            })
+    public static final class EncodingVersion extends AdminAction implements UsesRunningSettings {
+        @Parameters(
+                paramLabel = "VERSION",
+                description = "Encoding version: see 'exchange manual upgrade#encoding-versions'")
+        private int version;
+
+        @Option(names = "--force", description = "Go ahead even if a process cannot be checked")
+        private boolean isForced;
+
+        @Mixin
+        private GatewaySettings gateway;
+
+        @Mixin
+        private GatewayStatusSettings gatewayStatus;
+
+        @Override
+        protected Declaration declaration() {
+            return new Declaration(
+                    OperatorRole.OWNER,
+                    Approval.FOR_FUNDS,
+                    Fate.REPORTED,
+                    new Words(Topic.CLUSTER, "Switch on a new version’s features")
+                            .field("VERSION", "Encoding version", "")
+                            .field(
+                                    "--force",
+                                    "Go ahead despite warnings",
+                                    "If a process cannot be checked, or the ledger cannot switch its layout yet."));
+        }
+
+        @Override
+        public void run(final OperatorClient client) {
+            final int current = KnownVersions.require(cluster.members(), version);
+            if (version > current) {
+                new UpgradeCheck(gatewayStatus.all(), gateway.marketDataStatus.all(), gateway.ledgerStatus.all())
+                        .require(version, isForced)
+                        .forEach(doubt -> out().println("Warning: " + doubt));
+            }
+            applyAndReport(
+                    client,
+                    AdminRequests.setEncodingVersion(version),
+                    "Encoding version " + version + " is switched on");
+        }
+    }
+
+    /**
+     * Captures the state hash recorded at a sequence. The result is null if the hash does not cover the whole state.
+     */
+    private record HashHandler(long at, AtomicReference<Long> hash) implements JournalHandler {
+        @Override
+        public void onEvent(
+                final long sequence,
+                final long time,
+                final int templateId,
+                final DirectBuffer buffer,
+                final int offset,
+                final int blockLength,
+                final int version) {
+            if (sequence == at && templateId == StateHashRecordedDecoder.TEMPLATE_ID) {
+                final StateHashRecordedDecoder event =
+                        new StateHashRecordedDecoder().wrap(buffer, offset, blockLength, version);
+                hash.set(event.algorithm() == StateHashes.WHOLE_STATE ? event.stateHash() : null);
+            }
+        }
+
+        @Override
+        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
+            // Frame boundaries are not needed to find the hash.
+        }
+    }
+}
