@@ -78,7 +78,7 @@ class OrderLookUpTest {
     @ValueSource(booleans = {false, true})
     void shouldFindEveryOrderAndFillEvenIfTimeSteppedBack(final boolean isCompact) throws SQLException {
         try (Connection connection = connect(isCompact)) {
-            Sql.execute(connection, STEP_BACK.replace("$orders", isCompact ? "order_rows" : "orders"));
+            Sql.execute(connection, STEP_BACK.replace("$orders", isCompact ? "order_rows" : "early_orders"));
             final List<Long> ids = ids(connection);
 
             for (final long id : ids) {
