@@ -21,7 +21,7 @@ class LargeCommandRowsTest {
     private static final long MARKET = 1;
     private static final int EVENTS_PER_FRAME = 40;
     private static final String ORDER_LOOKUPS =
-            "SELECT sum(idx_scan) FROM pg_stat_user_tables WHERE relname LIKE 'orders%'";
+            "SELECT sum(idx_scan) FROM pg_stat_user_tables WHERE relname LIKE 'order_rows%'";
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final TestJournal journal = new TestJournal();
