@@ -37,7 +37,7 @@ class CapacityActionTest {
     private Path folder;
 
     @Test
-    void shouldSetDefaultsOnceAndRefuseWhatAHeapCannotHold() throws IOException {
+    void shouldSetDefaultsAndRefuseWhatAHeapCannotHold() throws IOException {
         try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1);
                 StatusServer others = StatusServer.launch("127.0.0.1", 0, "market-data", this::health)) {
             cluster.bootstrap(1, EncodingVersions.MIN_SERVED);
@@ -47,7 +47,8 @@ class CapacityActionTest {
                     .containsPattern("orders +0 +7 ")
                     .containsPattern("positions +0 +50000 ");
 
-            assertThat(exchange(0, "admin encoding-version 13")).containsPattern("orders +0 +200000 ");
+            // The test's node reports no heap, so raising a limit needs --force.
+            assertThat(exchange(0, "admin capacity --profile small --force")).containsPattern("orders +0 +200000 ");
             assertThat(exchange(1, "admin capacity --orders 4000000"))
                     .contains("the limits are unchanged", "market-data needs MARKET_DATA_HEAP_MB=");
             assertThat(exchange(1, "admin capacity --orders 0")).contains("--orders must be from 1 to 4194304");
@@ -56,7 +57,6 @@ class CapacityActionTest {
 
             exchange(0, "admin capacity --orders 4000000 --force");
             exchange(0, "admin capacity --orders 3000000");
-            exchange(0, "admin encoding-version 13");
             assertThat(exchange(0, "admin capacity")).containsPattern("orders +0 +3000000 ");
             assertThat(Health.metrics(cluster.members().get(0).status())).contains("resource=\"orders\"} 3000000.0");
 
