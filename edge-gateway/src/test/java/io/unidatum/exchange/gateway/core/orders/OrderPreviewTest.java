@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.client.OrderVerdict;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares order previews with the state machine's actual results. */
 class OrderPreviewTest {
@@ -46,18 +48,20 @@ class OrderPreviewTest {
             TimeInForce.GTC, TimeInForce.GTC, TimeInForce.DAY, TimeInForce.GTD, TimeInForce.IOC, TimeInForce.FOK);
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-    @Test
-    void shouldPredictTheStateMachinesDecision() {
+    @ParameterizedTest
+    @ValueSource(ints = {EncodingVersions.MIN_SERVED, EncodingVersions.SAFEGUARDS})
+    void shouldPredictTheStateMachinesDecision(final int encodingVersion) {
         final Set<String> outcomes = new HashSet<>();
         for (int seed = 0; seed < 3; seed++) {
             final Random random = new Random(seed);
-            final PreviewMarket market = new PreviewMarket(ACCOUNTS);
+            final PreviewMarket market = new PreviewMarket(ACCOUNTS, encodingVersion);
             market.limit(FIRST_ACCOUNT + 1, 8 * ONE, 600 * ONE, 0);
             market.limit(FIRST_ACCOUNT + 2, 0, 0, 15 * ONE);
             for (int i = 0; i < ORDERS; i++) {
                 if (i % ORDERS_PER_STATUS == 0) {
                     market.become(STATUSES.get(i / ORDERS_PER_STATUS % STATUSES.size()));
                 }
+                market.cancelStopsOnStandby();
                 final long account = FIRST_ACCOUNT + random.nextInt(ACCOUNTS);
                 final OrderSpec order = order(random, market.now());
                 final List<String> trial = trial(market, account, order);
@@ -117,6 +121,20 @@ class OrderPreviewTest {
         market.submit(FIRST_ACCOUNT, limit(Side.SELL).displayQuantity(ONE).build());
 
         assertThat(trial(market, FIRST_ACCOUNT + 1, limit(Side.BUY).build())).startsWith("partially_filled", "1");
+    }
+
+    @Test
+    void shouldNotRevealAStopThatWaitsForLiquidity() {
+        final PreviewMarket market = new PreviewMarket(2, EncodingVersions.SAFEGUARDS);
+        market.submit(FIRST_ACCOUNT, limit(Side.BUY).build());
+        market.submit(FIRST_ACCOUNT + 1, limit(Side.SELL).build());
+        market.submit(
+                FIRST_ACCOUNT,
+                plain(Side.SELL, OrderType.STOP).stopPrice(100 * ONE).build());
+        final OrderSpec bid = limit(Side.BUY).build();
+
+        assertThat(trial(market, FIRST_ACCOUNT + 1, bid)).startsWith("new", "0");
+        assertThat(market.place(FIRST_ACCOUNT + 1, bid)).startsWith("filled", "10");
     }
 
     private static List<String> trial(final PreviewMarket market, final long account, final OrderSpec order) {

@@ -17,18 +17,22 @@ import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
+import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.common.MessageHeaderEncoder;
 import io.unidatum.exchange.sbe.common.Role;
+import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.OrderTestedDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The real state machine with one market, and the view that a gateway has of it. */
 public final class PreviewMarket {
@@ -62,6 +66,10 @@ public final class PreviewMarket {
     private long timeNs = System.currentTimeMillis() * 1_000_000;
 
     public PreviewMarket(final int accounts) {
+        this(accounts, EncodingVersions.MIN_SERVED);
+    }
+
+    PreviewMarket(final int accounts, final int encodingVersion) {
         send(operator, TestCommands.genesis(operator.toBytes(), 1_000, 2_000));
         send(operator, TestCommands.setPrincipal(gateway.toBytes(), Role.GATEWAY, true));
         send(operator, TestCommands.createAsset(1, "DEC"));
@@ -72,7 +80,7 @@ public final class PreviewMarket {
             send(operator, TestCommands.deposit(account, 1, 1_000 * ONE));
             send(operator, TestCommands.deposit(account, 2, 100_000 * ONE));
         }
-        send(operator, TestCommands.setEncodingVersion(EncodingVersions.MIN_SERVED));
+        send(operator, TestCommands.setEncodingVersion(encodingVersion));
     }
 
     /** Sends a test order as a gateway does, and throws if it is rejected. */
@@ -140,6 +148,20 @@ public final class PreviewMarket {
             send(gateway, TestCommands.cancelOrder(account, outcome.orderId()));
         }
         return fate;
+    }
+
+    /** Cancels the triggered stops that wait outside the book for liquidity, which previews do not reveal. */
+    void cancelStopsOnStandby() {
+        final Set<OrderView> resting = new HashSet<>();
+        for (final Side side : List.of(Side.BUY, Side.SELL)) {
+            view.instrument(INSTRUMENT.instrumentId()).resting().visit(side, resting::add);
+        }
+        for (final long orderId : view.openOrderIds()) {
+            final OrderView order = view.order(orderId);
+            if (OrderTypes.stopsLoss(order.orderType()) && !order.isWaiting() && !resting.contains(order)) {
+                send(gateway, TestCommands.cancelOrder(order.account(), orderId));
+            }
+        }
     }
 
     /** Places an order and leaves it open, even if previews cannot account for it. */
