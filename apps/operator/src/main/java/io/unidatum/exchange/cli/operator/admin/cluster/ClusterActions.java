@@ -203,10 +203,7 @@ public final class ClusterActions {
                     Fate.REPORTED,
                     new Words(Topic.CLUSTER, "Switch on a new version’s features")
                             .field("VERSION", "Encoding version", "")
-                            .field(
-                                    "--force",
-                                    "Go ahead despite warnings",
-                                    "If a process cannot be checked, or the ledger cannot switch its layout yet."));
+                            .field("--force", "Go ahead despite warnings", "If a process cannot be checked."));
         }
 
         @Override
