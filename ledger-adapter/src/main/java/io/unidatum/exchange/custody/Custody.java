@@ -1,5 +1,10 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.custody.custodian.CustodianApi;
+import io.unidatum.exchange.custody.session.CustodyContext;
+import io.unidatum.exchange.custody.session.DepositRoute;
+import io.unidatum.exchange.custody.session.NetworkHealth;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalScreeningAgent;
 import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.LedgerCompanion;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
@@ -58,7 +63,7 @@ public final class Custody implements LedgerCompanion {
         this(context, SystemNanoClock.INSTANCE);
     }
 
-    Custody(final CustodyContext context, final NanoClock clock) {
+    public Custody(final CustodyContext context, final NanoClock clock) {
         this.context = context;
         watches = new ArrayList<>();
         custodian = new CustodianApi(context.custodianSecret);

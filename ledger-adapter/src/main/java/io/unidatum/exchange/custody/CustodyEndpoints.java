@@ -1,6 +1,8 @@
 package io.unidatum.exchange.custody;
 
-import io.unidatum.exchange.custody.FundsQueries.WithdrawalFilter;
+import io.unidatum.exchange.custody.session.DepositRoute;
+import io.unidatum.exchange.custody.session.FundsQueries;
+import io.unidatum.exchange.custody.session.FundsQueries.WithdrawalFilter;
 import io.unidatum.exchange.ledger.CommittedSequence;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Terms;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.unidatum.exchange.custody.session.NetworkHealth;
 import io.unidatum.exchange.runtime.health.DiagnosedHealth;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import java.util.Map;

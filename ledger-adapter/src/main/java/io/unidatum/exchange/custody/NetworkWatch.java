@@ -1,7 +1,24 @@
 package io.unidatum.exchange.custody;
 
 import io.unidatum.exchange.client.CommandFailedException;
-import io.unidatum.exchange.custody.NetworkAlerts.Alert;
+import io.unidatum.exchange.custody.blocks.BlockScanner;
+import io.unidatum.exchange.custody.blocks.DoubtRetries;
+import io.unidatum.exchange.custody.blocks.OpeningCoins;
+import io.unidatum.exchange.custody.deposits.ConfirmedBalances;
+import io.unidatum.exchange.custody.deposits.MempoolDeposits;
+import io.unidatum.exchange.custody.deposits.NetworkCredits;
+import io.unidatum.exchange.custody.deposits.SurplusSearch;
+import io.unidatum.exchange.custody.payments.NetworkPayouts;
+import io.unidatum.exchange.custody.session.CustodyContext;
+import io.unidatum.exchange.custody.session.DepositRoute;
+import io.unidatum.exchange.custody.session.NetworkAddresses;
+import io.unidatum.exchange.custody.session.NetworkAlerts;
+import io.unidatum.exchange.custody.session.NetworkAlerts.Alert;
+import io.unidatum.exchange.custody.session.NetworkHealth;
+import io.unidatum.exchange.custody.session.NetworkRoute;
+import io.unidatum.exchange.custody.session.NetworkSession;
+import io.unidatum.exchange.custody.session.Nodes;
+import io.unidatum.exchange.custody.vault.VaultClient;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
@@ -100,7 +117,7 @@ public final class NetworkWatch implements Agent {
     }
 
     /** Returns the latest health report. */
-    NetworkHealth health() {
+    public NetworkHealth health() {
         return health;
     }
 

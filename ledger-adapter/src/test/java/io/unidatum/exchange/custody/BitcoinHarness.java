@@ -9,18 +9,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A harness on a {@link TestBitcoin}, whose wallet starts with one coin of 1 BTC and whose cold address has 20. */
-abstract class BitcoinHarness extends NetworkHarness {
-    static final int FIRST_OWNER = 2;
-    static final String FIRST = TestNetwork.bitcoinAddress(FIRST_OWNER);
-    static final String SECOND = TestNetwork.bitcoinAddress(4);
-    static final String COLD = TestNetwork.bitcoinAddress(3);
-    static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
+public abstract class BitcoinHarness extends NetworkHarness {
+    public static final int FIRST_OWNER = 2;
+    public static final String FIRST = TestNetwork.bitcoinAddress(FIRST_OWNER);
+    public static final String SECOND = TestNetwork.bitcoinAddress(4);
+    public static final String COLD = TestNetwork.bitcoinAddress(3);
+    public static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
     static final String OPEN = "SELECT count(DISTINCT payment) FROM network_transactions WHERE closed_at IS NULL";
 
-    TestBitcoin chain;
+    public TestBitcoin chain;
 
     @Override
-    final void prepare() throws Exception {
+    protected final void prepare() throws Exception {
         chain = TestBitcoin.launch();
         chain.fund(COLD, List.of(20 * ONE));
         configure(COLD, 3_600);
@@ -39,25 +39,25 @@ abstract class BitcoinHarness extends NetworkHarness {
         CloseHelper.close(chain);
     }
 
-    final void configure(final String cold, final int replaceAfterS) {
+    public final void configure(final String cold, final int replaceAfterS) {
         settings = TestNetwork.bitcoin(
                 chain.url(), "\"cold_address\": \"%s\", \"replace_after_s\": %d,".formatted(cold, replaceAfterS));
     }
 
-    final void catchUp() throws Exception {
+    public final void catchUp() throws Exception {
         final long height = chain.call("getblockcount").asLong();
         final String tip = chain.call("getblockhash", height).asText();
         runUntil("SELECT hash FROM network_blocks ORDER BY height DESC LIMIT 1", tip);
     }
 
     /** Waits for the only transaction in the mempool, and returns its id. */
-    final String awaitPayment() throws Exception {
+    public final String awaitPayment() throws Exception {
         runUntil(() -> chain.pool().size(), 1);
         return chain.pool().get(0);
     }
 
     /** Gives the mempool's transactions the two confirmations that they need. */
-    final void confirm() throws Exception {
+    public final void confirm() throws Exception {
         chain.minePool();
         chain.mineEmpty(1);
     }

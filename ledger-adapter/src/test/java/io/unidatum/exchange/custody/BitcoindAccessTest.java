@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.custody.trial.NetworkTrial;
 import io.unidatum.exchange.fixtures.chains.Bitcoind;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.network.JsonRpc;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.custody.session.FundsQueries;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.Sql;

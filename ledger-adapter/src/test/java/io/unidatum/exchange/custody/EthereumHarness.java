@@ -9,30 +9,30 @@ import java.net.URI;
 import java.util.List;
 
 /** A network harness with a real Ethereum node. */
-abstract class EthereumHarness extends NetworkHarness {
-    static final BigInteger FINNEY = BigInteger.TEN.pow(15);
-    static final BigInteger ETHER = BigInteger.TEN.pow(18);
-    static final String OUTSIDE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
+public abstract class EthereumHarness extends NetworkHarness {
+    public static final BigInteger FINNEY = BigInteger.TEN.pow(15);
+    public static final BigInteger ETHER = BigInteger.TEN.pow(18);
+    public static final String OUTSIDE = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed";
 
-    EthereumDevnet anvil;
+    public EthereumDevnet anvil;
 
     /** Returns the JSON settings common to a class's tests, each followed by a comma. */
     abstract String usual();
 
     @Override
-    void prepare() throws Exception {
+    protected void prepare() throws Exception {
         anvil = Anvil.shared();
         settings = TestNetwork.settings(List.of(anvil.url()), usual());
     }
 
     /** Starts the adapter again with further settings. */
-    final void restart(final String more, final URI... nodes) {
+    public final void restart(final String more, final URI... nodes) {
         settings = TestNetwork.settings(nodes.length == 0 ? List.of(anvil.url()) : List.of(nodes), usual() + more);
         restart();
     }
 
     /** Freezes an address, as a token's issuer can. */
-    final void freeze(final String address) throws IOException {
+    public final void freeze(final String address) throws IOException {
         anvil.send(
                 EthereumDevnet.TOKEN,
                 BigInteger.ZERO,

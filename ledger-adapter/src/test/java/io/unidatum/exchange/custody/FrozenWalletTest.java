@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.custody.cold.ColdReturn;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.testing.Slow;
 import java.math.BigInteger;

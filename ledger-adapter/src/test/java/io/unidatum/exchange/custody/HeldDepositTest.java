@@ -6,6 +6,7 @@ import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Quirk;
+import io.unidatum.exchange.custody.deposits.DepositRecords;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.ledger.held.HeldItem.State;
 import io.unidatum.exchange.ledger.held.HeldItems;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.anvil.AwkwardToken;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.custody.payments.WaitReason;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.network.Payment;
 import io.unidatum.exchange.testing.Slow;

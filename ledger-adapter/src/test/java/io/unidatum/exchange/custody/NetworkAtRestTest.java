@@ -3,6 +3,7 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.custody.session.CustodyContext;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.settings.UrlList;

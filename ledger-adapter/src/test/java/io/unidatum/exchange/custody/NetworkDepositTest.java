@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.unidatum.exchange.anvil.FaultyNode;
+import io.unidatum.exchange.custody.deposits.DepositRecords;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.RequestId;

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.audit.reconciliation.NetworkReports;
 import io.unidatum.exchange.audit.reconciliation.Report;
+import io.unidatum.exchange.custody.session.CustodyContext;
+import io.unidatum.exchange.custody.session.FundsQueries;
+import io.unidatum.exchange.custody.session.NetworkAddresses;
+import io.unidatum.exchange.custody.session.NetworkAlerts;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalScreeningAgent;
 import io.unidatum.exchange.decoin.funds.ScriptedExchange;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
@@ -39,13 +44,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a chain node, PostgreSQL, a vault and a scripted exchange. Tests step the network's agent manually. */
-abstract class NetworkHarness {
-    static final long ALICE = 1_001;
-    static final long BOB = 1_002;
-    static final long ONE = 100_000_000L;
-    static final int ETH = 3;
-    static final int USD = 4;
-    static final int BTC = 5;
+public abstract class NetworkHarness {
+    public static final long ALICE = 1_001;
+    public static final long BOB = 1_002;
+    public static final long ONE = 100_000_000L;
+    public static final int ETH = 3;
+    public static final int USD = 4;
+    public static final int BTC = 5;
 
     private static final Ed25519Key ADAPTER_KEY = Ed25519Key.generate();
     private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -61,17 +66,17 @@ abstract class NetworkHarness {
             "V163__undone_payments");
 
     @TempDir
-    Path folder;
+    public Path folder;
 
-    HikariDataSource dataSource;
-    ScriptedExchange exchange;
-    NetworkSettings settings;
-    TestVault vault;
+    public HikariDataSource dataSource;
+    public ScriptedExchange exchange;
+    public NetworkSettings settings;
+    public TestVault vault;
 
     /** The addresses that the adapter is given in place of {@link #vault}'s; null for that one. */
     UrlList vaultUrls;
 
-    NetworkWatch watch;
+    public NetworkWatch watch;
     WithdrawalScreeningAgent screening;
     OperatorChecks checks = OperatorChecks.none();
 
@@ -94,7 +99,7 @@ abstract class NetworkHarness {
     }
 
     /** Starts a node, and sets {@link #settings}. */
-    abstract void prepare() throws Exception;
+    protected abstract void prepare() throws Exception;
 
     @AfterEach
     void stop() {
@@ -105,7 +110,7 @@ abstract class NetworkHarness {
     }
 
     /** Simulates a crash and restart of the adapter, with the current settings. */
-    final void restart() {
+    public final void restart() {
         if (watch != null) {
             watch.onClose();
         }
@@ -127,7 +132,7 @@ abstract class NetworkHarness {
         screening = new WithdrawalScreeningAgent(context, exchange, Runnable::run, dataSource, Terms.always());
     }
 
-    final String address(final long account) throws SQLException {
+    public final String address(final long account) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             return new NetworkAddresses(settings, new NetworkAlerts("test"))
                     .issueAddress(connection, Math.toIntExact(account));
@@ -135,7 +140,7 @@ abstract class NetworkHarness {
     }
 
     /** Requests a withdrawal for Alice and marks it as accepted. */
-    final long withdraw(final int asset, final long amount, final String address) throws SQLException {
+    public final long withdraw(final int asset, final long amount, final String address) throws SQLException {
         final long id = exchange.requestWithdrawal(ALICE, asset, amount, 0, address);
         tellVault(id, amount, address);
         decide(id, "accepted");
@@ -159,13 +164,14 @@ abstract class NetworkHarness {
                 + "', 'as decided', 'exchange') ON CONFLICT (withdrawal_id) DO UPDATE SET state = excluded.state");
     }
 
-    final void endByHand(final long id) {
+    public final void endByHand(final long id) {
         exchange.end(ALICE, id, WithdrawalState.FAILED, 0, new byte[32], "paid by hand");
         vault.end(id);
     }
 
     /** Records the given decision by each operator on the oldest held item of a kind. */
-    final void decideHeld(final String kind, final State decision, final String... operators) throws SQLException {
+    public final void decideHeld(final String kind, final State decision, final String... operators)
+            throws SQLException {
         final long number =
                 Long.parseLong(text("SELECT min(held_id) FROM held_items_open WHERE kind = '" + kind + "'"));
         try (Connection connection = dataSource.getConnection()) {
@@ -176,13 +182,13 @@ abstract class NetworkHarness {
     }
 
     /** Rechecks every held deposit immediately, skipping its back-off. */
-    final void retryHeld() throws Exception {
+    public final void retryHeld() throws Exception {
         execute("UPDATE held_items SET checked_at = 'epoch', attempts = 0 WHERE kind = 'deposit'");
         runUntil("SELECT count(*) FROM held_items_open WHERE checked_at = 'epoch'", "0");
     }
 
     /** Returns the status, amount and reason of an account's deposits as REST reports them, newest first. */
-    final List<String> shown(final long account) throws SQLException {
+    public final List<String> shown(final long account) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             return FundsQueries.deposits(connection, account, null, 100, watch.routes()).stream()
                     .map(each -> each.get("status") + " " + each.get("amount")
@@ -192,7 +198,7 @@ abstract class NetworkHarness {
     }
 
     /** Backs up the networks' tables. */
-    final void backUp() throws SQLException {
+    public final void backUp() throws SQLException {
         execute("CREATE SCHEMA night");
         for (final String table : tables()) {
             execute("CREATE TABLE night." + table + " AS TABLE " + table);
@@ -200,7 +206,7 @@ abstract class NetworkHarness {
     }
 
     /** Restores the networks' tables. The ledger's tables stay current, because they follow the journal. */
-    final void restore() throws SQLException {
+    public final void restore() throws SQLException {
         for (final String table : tables()) {
             execute("TRUNCATE " + table + "; INSERT INTO " + table + " SELECT * FROM night." + table);
         }
@@ -211,7 +217,7 @@ abstract class NetworkHarness {
      * Reduces the tables to what version 0.3.0 stored, migrates them, and restarts the vault and the adapter. That
      * version wrote the remaining rows of a payment, and the vault's file, as this one does.
      */
-    final void upgradeFromEarlierVersion() throws SQLException, IOException {
+    public final void upgradeFromEarlierVersion() throws SQLException, IOException {
         execute("""
                 DROP TABLE network_transactions, network_sweep_delays, network_cold_transactions,
                   network_undone_payments, network_opened_addresses, vault_record;
@@ -233,7 +239,7 @@ abstract class NetworkHarness {
     }
 
     /** Runs a fixed number of duty cycles, so that any work that is already due gets done. */
-    final void runFor(final int steps) {
+    public final void runFor(final int steps) {
         for (int i = 0; i < steps; i++) {
             screening.doWork();
             watch.doWork();
@@ -241,11 +247,11 @@ abstract class NetworkHarness {
         }
     }
 
-    final void runUntil(final String query, final String expected) throws Exception {
+    public final void runUntil(final String query, final String expected) throws Exception {
         runUntil(() -> text(query), expected);
     }
 
-    final void runUntil(final Callable<?> value, final Object expected) throws Exception {
+    public final void runUntil(final Callable<?> value, final Object expected) throws Exception {
         final Deadline deadline = Deadline.after(DEADLINE);
         while (!expected.equals(value.call())) {
             if (deadline.hasPassed()) {
@@ -257,7 +263,7 @@ abstract class NetworkHarness {
         }
     }
 
-    final void runUntilItSays(final String words) throws Exception {
+    public final void runUntilItSays(final String words) throws Exception {
         runUntil(
                 () -> (watch.health().toMap().get("message") + " "
                                 + watch.health().toMap().get("troubles"))
@@ -266,14 +272,14 @@ abstract class NetworkHarness {
     }
 
     /** Scans up to the chain tip and returns the reconciliation report. */
-    final Report reconcile(final boolean isComplete) throws Exception {
+    public final Report reconcile(final boolean isComplete) throws Exception {
         final long height = NetworkFile.open(settings).get(0).head().height();
         runUntil(() -> Long.parseLong(text("SELECT next_height FROM network_scans")) > height, true);
         return NetworkReports.of(settings, dataSource, isComplete);
     }
 
     /** Checks that both a full and a quick reconciliation balance exactly. */
-    final void assertReconciled() throws Exception {
+    public final void assertReconciled() throws Exception {
         for (final boolean isComplete : List.of(true, false)) {
             assertThat(reconcile(isComplete).text())
                     .contains("CLEAN", "= ledger")
@@ -286,19 +292,19 @@ abstract class NetworkHarness {
         runUntil(() -> watch.health().alarm(), false);
     }
 
-    final long balance(final long account, final int asset) throws SQLException {
+    public final long balance(final long account, final int asset) throws SQLException {
         final String balance =
                 text("SELECT available FROM balances WHERE asset_id = " + asset + " AND account_id = " + account);
         return balance == null ? 0 : Long.parseLong(balance);
     }
 
-    final String text(final String query) throws SQLException {
+    public final String text(final String query) throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             return Sql.find(connection, query, row -> row.getString(1));
         }
     }
 
-    final void execute(final String sql) throws SQLException {
+    public final void execute(final String sql) throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);

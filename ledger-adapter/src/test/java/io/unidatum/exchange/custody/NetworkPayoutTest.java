@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.client.CommandFailedException;
+import io.unidatum.exchange.custody.vault.GuardedRefunds;
+import io.unidatum.exchange.custody.vault.VaultClient;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.ledger.cluster.RequestId;

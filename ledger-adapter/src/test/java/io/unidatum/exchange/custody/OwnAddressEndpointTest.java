@@ -3,6 +3,8 @@ package io.unidatum.exchange.custody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.unidatum.exchange.custody.session.NetworkAddresses;
+import io.unidatum.exchange.custody.session.NetworkAlerts;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** A harness with two hot wallets, each holding 20 ether and 20,000 USD. */
-abstract class PayingHarness extends EthereumHarness {
-    static final String COLD = "0xde709f2102306220921060314715629080e2fb77";
-    static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
+public abstract class PayingHarness extends EthereumHarness {
+    public static final String COLD = "0xde709f2102306220921060314715629080e2fb77";
+    public static final String STATES = "SELECT string_agg(state::text, ' ' ORDER BY withdrawal_id) FROM withdrawals";
     static final String SENT = "SELECT count(*) FROM network_payouts";
 
-    List<String> wallets;
+    public List<String> wallets;
 
     @Override
-    final String usual() {
+    public final String usual() {
         return TestNetwork.PAYING + "\"confirmations\": 2, \"cold_address\": \"" + COLD + "\",";
     }
 
     @Override
-    final void prepare() throws Exception {
+    protected final void prepare() throws Exception {
         super.prepare();
         wallets = new Addresses(settings).wallets();
         for (final String wallet : wallets) {
@@ -31,7 +31,7 @@ abstract class PayingHarness extends EthereumHarness {
     }
 
     /** Runs until the value equals the expected one, mining a block at each step. */
-    final void mineUntil(final Callable<?> value, final Object expected) throws Exception {
+    public final void mineUntil(final Callable<?> value, final Object expected) throws Exception {
         runUntil(
                 () -> {
                     anvil.mine(1);
@@ -40,16 +40,16 @@ abstract class PayingHarness extends EthereumHarness {
                 expected);
     }
 
-    final void mineUntil(final String query, final String expected) throws Exception {
+    public final void mineUntil(final String query, final String expected) throws Exception {
         mineUntil(() -> text(query), expected);
     }
 
-    static BigInteger ether(final long whole) {
+    public static BigInteger ether(final long whole) {
         return ETHER.multiply(BigInteger.valueOf(whole));
     }
 
     /** Returns the test token's storage slot for an address's balance. */
-    final String slot(final String address) throws IOException {
+    public final String slot(final String address) throws IOException {
         return anvil.call("web3_sha3", "0x" + "0".repeat(24) + address.substring(2) + "%064x".formatted(1))
                 .asText();
     }

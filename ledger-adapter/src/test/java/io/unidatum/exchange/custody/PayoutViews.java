@@ -1,5 +1,6 @@
 package io.unidatum.exchange.custody;
 
+import io.unidatum.exchange.custody.session.FundsQueries;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
 import io.unidatum.exchange.ledger.held.HeldItem;
 import io.unidatum.exchange.runtime.postgres.Sql;

@@ -25,7 +25,7 @@ class ScaledAssetTest extends EthereumHarness {
     }
 
     @Override
-    void prepare() throws Exception {
+    protected void prepare() throws Exception {
         super.prepare();
         execute("UPDATE assets SET scale = CASE name WHEN 'ETH' THEN 1000 WHEN 'USD' THEN 1000000 ELSE 1 END");
         settings = withTokenScale(1_000_000);

@@ -20,7 +20,7 @@ class ScaledBitcoinTest extends NetworkHarness {
     private ScriptedNode node;
 
     @Override
-    void prepare() throws Exception {
+    protected void prepare() throws Exception {
         node = new ScriptedNode(chain, Duration.ZERO);
         execute("UPDATE assets SET scale = 1000 WHERE name = 'BTC'");
         settings = TestNetwork.bitcoin(node.url(), "\"confirmations\": 1,", 1_000);

@@ -7,6 +7,7 @@ import io.unidatum.exchange.anvil.FaultyNode;
 import io.unidatum.exchange.anvil.Responder;
 import io.unidatum.exchange.audit.reconciliation.GuardedRuns;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
+import io.unidatum.exchange.custody.session.FundsQueries;
 import io.unidatum.exchange.fixtures.chains.TestNetwork;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.held.WithdrawalPauses;

@@ -24,7 +24,7 @@ class SmallBitcoinDepositTest extends NetworkHarness {
     private ScriptedNode node;
 
     @Override
-    void prepare() throws Exception {
+    protected void prepare() throws Exception {
         node = new ScriptedNode(chain, Duration.ZERO);
         settings = TestNetwork.bitcoin(node.url(), "\"confirmations\": 1,");
     }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.custody;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.custody.session.FundsQueries;
 import io.unidatum.exchange.fixtures.postgres.GeneratedLedger;
 import io.unidatum.exchange.fixtures.postgres.RowsRead;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;

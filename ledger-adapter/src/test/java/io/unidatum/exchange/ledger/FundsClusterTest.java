@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.custody.Custody;
-import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.custody.session.CustodyContext;
 import io.unidatum.exchange.decoin.Settlement;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.Funds;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.audit.proof;
 
-import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.custody.session.CustodyContext;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.settings.Setting;
 import java.nio.file.Path;

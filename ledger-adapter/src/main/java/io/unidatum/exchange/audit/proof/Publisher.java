@@ -2,8 +2,8 @@ package io.unidatum.exchange.audit.proof;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.unidatum.exchange.custody.AssetScales;
-import io.unidatum.exchange.custody.VaultClient;
+import io.unidatum.exchange.custody.session.AssetScales;
+import io.unidatum.exchange.custody.vault.VaultClient;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;

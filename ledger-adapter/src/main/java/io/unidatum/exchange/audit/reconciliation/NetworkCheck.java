@@ -1,6 +1,6 @@
 package io.unidatum.exchange.audit.reconciliation;
 
-import io.unidatum.exchange.custody.AssetScales;
+import io.unidatum.exchange.custody.session.AssetScales;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;

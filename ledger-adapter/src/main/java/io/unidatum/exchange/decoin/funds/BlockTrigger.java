@@ -1,6 +1,6 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.custody.OpenItems;
+import io.unidatum.exchange.custody.withdrawals.OpenItems;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.custody.OpenItems;
-import io.unidatum.exchange.custody.WaitReason;
-import io.unidatum.exchange.custody.WithdrawalClaims;
+import io.unidatum.exchange.custody.payments.WaitReason;
+import io.unidatum.exchange.custody.withdrawals.OpenItems;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalClaims;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.decoin.TransferService.Payout;
 import io.unidatum.exchange.decoin.node.DecoinAddress;

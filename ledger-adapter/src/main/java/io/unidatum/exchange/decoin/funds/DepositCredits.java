@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.custody.OpenItems;
+import io.unidatum.exchange.custody.withdrawals.OpenItems;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.cluster.ClusterCommands;

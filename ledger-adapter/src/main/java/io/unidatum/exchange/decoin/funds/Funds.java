@@ -1,6 +1,6 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.custody.DepositRoute;
+import io.unidatum.exchange.custody.session.DepositRoute;
 import io.unidatum.exchange.decoin.FundsWork;
 import io.unidatum.exchange.decoin.TransferService;
 import io.unidatum.exchange.ledger.LedgerCompanion;

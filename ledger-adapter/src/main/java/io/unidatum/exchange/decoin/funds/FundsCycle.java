@@ -1,6 +1,6 @@
 package io.unidatum.exchange.decoin.funds;
 
-import io.unidatum.exchange.custody.OpenItems;
+import io.unidatum.exchange.custody.withdrawals.OpenItems;
 import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
 import io.unidatum.exchange.decoin.FundsWork;
 import io.unidatum.exchange.decoin.TransferService;

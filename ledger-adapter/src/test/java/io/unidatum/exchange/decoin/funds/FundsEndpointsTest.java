@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.custody.Custody;
-import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.custody.session.CustodyContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.StatusServer;

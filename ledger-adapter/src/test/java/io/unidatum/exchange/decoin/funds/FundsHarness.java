@@ -2,8 +2,8 @@ package io.unidatum.exchange.decoin.funds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.custody.CustodyContext;
-import io.unidatum.exchange.custody.WithdrawalScreeningAgent;
+import io.unidatum.exchange.custody.session.CustodyContext;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalScreeningAgent;
 import io.unidatum.exchange.decoin.ChainHarness;
 import io.unidatum.exchange.decoin.SettlementAgent;
 import io.unidatum.exchange.decoin.SettlementContext;

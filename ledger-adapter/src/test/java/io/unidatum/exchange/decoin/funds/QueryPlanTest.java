@@ -3,8 +3,8 @@ package io.unidatum.exchange.decoin.funds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.custody.WithdrawalChecks;
-import io.unidatum.exchange.custody.WithdrawalRefunds;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalChecks;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalRefunds;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.testing.Slow;

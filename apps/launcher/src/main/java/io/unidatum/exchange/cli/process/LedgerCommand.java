@@ -19,7 +19,7 @@ import io.unidatum.exchange.cli.settings.SecretFile;
 import io.unidatum.exchange.cli.settings.TracingSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
 import io.unidatum.exchange.custody.Custody;
-import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.custody.session.CustodyContext;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.MissingNodeWatch;
 import io.unidatum.exchange.decoin.Settlement;

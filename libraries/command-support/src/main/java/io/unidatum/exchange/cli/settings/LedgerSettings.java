@@ -2,7 +2,7 @@ package io.unidatum.exchange.cli.settings;
 
 import io.unidatum.exchange.audit.proof.ProofContext;
 import io.unidatum.exchange.audit.reconciliation.ReconciliationContext;
-import io.unidatum.exchange.custody.CustodyContext;
+import io.unidatum.exchange.custody.session.CustodyContext;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.funds.FundsContext;
 import io.unidatum.exchange.ledger.LedgerContext;

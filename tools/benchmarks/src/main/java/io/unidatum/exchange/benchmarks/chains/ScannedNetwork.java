@@ -1,12 +1,12 @@
 package io.unidatum.exchange.benchmarks.chains;
 
-import io.unidatum.exchange.custody.BlockScanner;
-import io.unidatum.exchange.custody.CustodyContext;
-import io.unidatum.exchange.custody.NetworkAddresses;
-import io.unidatum.exchange.custody.NetworkAlerts;
-import io.unidatum.exchange.custody.NetworkSession;
 import io.unidatum.exchange.custody.NetworkWatch;
-import io.unidatum.exchange.custody.Nodes;
+import io.unidatum.exchange.custody.blocks.BlockScanner;
+import io.unidatum.exchange.custody.session.CustodyContext;
+import io.unidatum.exchange.custody.session.NetworkAddresses;
+import io.unidatum.exchange.custody.session.NetworkAlerts;
+import io.unidatum.exchange.custody.session.NetworkSession;
+import io.unidatum.exchange.custody.session.Nodes;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.NodeException;

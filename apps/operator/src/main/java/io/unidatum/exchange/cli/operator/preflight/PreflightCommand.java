@@ -29,7 +29,7 @@ import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.cli.settings.VaultSecretSettings;
-import io.unidatum.exchange.custody.NetworkTrial;
+import io.unidatum.exchange.custody.trial.NetworkTrial;
 import io.unidatum.exchange.decoin.gate.GateContext;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;

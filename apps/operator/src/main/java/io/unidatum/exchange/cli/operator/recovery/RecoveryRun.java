@@ -15,7 +15,7 @@ import io.unidatum.exchange.cli.operator.recovery.losses.ReplacedDatabase;
 import io.unidatum.exchange.cli.operator.recovery.losses.RestoredLedger;
 import io.unidatum.exchange.cli.operator.recovery.losses.StoredRestrictions;
 import io.unidatum.exchange.cli.operator.recovery.losses.UnreadChanges;
-import io.unidatum.exchange.custody.WithdrawalClaims;
+import io.unidatum.exchange.custody.withdrawals.WithdrawalClaims;
 import io.unidatum.exchange.ledger.held.RecoveryPause;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.Sql;

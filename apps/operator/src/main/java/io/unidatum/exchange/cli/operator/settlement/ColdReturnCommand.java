@@ -5,7 +5,7 @@ import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
-import io.unidatum.exchange.custody.ColdReturn;
+import io.unidatum.exchange.custody.cold.ColdReturn;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
 import io.unidatum.exchange.network.bitcoin.KeyOrigin;

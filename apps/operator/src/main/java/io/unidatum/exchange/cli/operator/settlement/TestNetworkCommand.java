@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.NetworksSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
-import io.unidatum.exchange.custody.NetworkTrial;
+import io.unidatum.exchange.custody.trial.NetworkTrial;
 import io.unidatum.exchange.runtime.Finding;
 import java.net.URI;
 import picocli.CommandLine.Command;
