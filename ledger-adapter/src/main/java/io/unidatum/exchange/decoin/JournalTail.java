@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin;
 
-import io.unidatum.exchange.ledger.DecListener;
-import io.unidatum.exchange.ledger.DecTrade;
 import io.unidatum.exchange.ledger.LedgerContext;
+import io.unidatum.exchange.ledger.events.DecListener;
+import io.unidatum.exchange.ledger.events.DecTrade;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

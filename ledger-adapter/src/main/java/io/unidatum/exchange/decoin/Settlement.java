@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.ledger.CommittedSequence;
-import io.unidatum.exchange.ledger.DecListener;
 import io.unidatum.exchange.ledger.LedgerCompanion;
+import io.unidatum.exchange.ledger.events.DecListener;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Metrics;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.GateAccess;
 import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
-import io.unidatum.exchange.ledger.DecListener;
+import io.unidatum.exchange.ledger.events.DecListener;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.TermEndedException;

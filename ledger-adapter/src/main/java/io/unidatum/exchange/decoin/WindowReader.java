@@ -1,7 +1,7 @@
 package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.decoin.WindowInput.Reach;
-import io.unidatum.exchange.ledger.DecTrade;
+import io.unidatum.exchange.ledger.events.DecTrade;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import java.sql.Connection;
 import java.sql.SQLException;

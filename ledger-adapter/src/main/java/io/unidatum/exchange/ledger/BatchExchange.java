@@ -1,5 +1,7 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.rows.JournalBatch;
+import io.unidatum.exchange.ledger.rows.StartPoint;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;

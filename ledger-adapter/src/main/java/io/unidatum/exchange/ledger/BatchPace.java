@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.rows.JournalBatch;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

@@ -1,6 +1,9 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.ledger.rows.CandlePeriods;
+import io.unidatum.exchange.ledger.rows.JournalBatch;
+import io.unidatum.exchange.ledger.rows.Partitions;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import io.opentelemetry.api.common.Attributes;
+import io.unidatum.exchange.ledger.rows.BatchOrderRows;
 import io.unidatum.exchange.runtime.trace.TraceStep;
 import io.unidatum.exchange.runtime.trace.Tracing;
 

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.rows.LedgerFault;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * if the database reverts to an older state. Calls block, so the agent has its own thread. {@link #health()} is thread
  * safe.
  */
-final class JournalAcknowledger implements Agent {
+public final class JournalAcknowledger implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(JournalAcknowledger.class);
     private static final long BYTES = 256 * 1024;
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
@@ -50,7 +50,7 @@ final class JournalAcknowledger implements Agent {
      * @param isVerified whether the rows came from the cluster's current journal. Nothing is acknowledged otherwise,
      *     for example after the cluster was restored from a backup.
      */
-    JournalAcknowledger(
+    public JournalAcknowledger(
             final CommandGateway cluster,
             final Supplier<WriterState> writer,
             final BooleanSupplier isVerified,

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.ComponentContext;
+import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.runtime.postgres.PostgresOptions;
 import io.unidatum.exchange.runtime.settings.Checks;
@@ -70,7 +71,7 @@ public final class LedgerContext extends ComponentContext {
     public int maxBatchRows = DEFAULT_MAX_BATCH_ROWS;
 
     /** How long a call to PostgreSQL may take; migrations may take longer. */
-    int callTimeoutS = 60;
+    public int callTimeoutS = 60;
 
     /** The application name of this process's PostgreSQL connections, unique to the process. */
     final String holder =

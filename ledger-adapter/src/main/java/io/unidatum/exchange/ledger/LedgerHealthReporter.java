@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.client.journal.JournalReaderStatus;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.health.DiagnosedHealth;
 import io.unidatum.exchange.runtime.health.Diagnosis;

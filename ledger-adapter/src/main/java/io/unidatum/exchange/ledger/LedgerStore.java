@@ -1,6 +1,8 @@
 package io.unidatum.exchange.ledger;
 
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.ledger.rows.JournalBatch;
+import io.unidatum.exchange.ledger.rows.StartPoint;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.runtime.trace.Tracing;
 import java.sql.Connection;

@@ -3,6 +3,9 @@ package io.unidatum.exchange.ledger;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.ledger.fence.Term;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.rows.JournalBatch;
+import io.unidatum.exchange.ledger.rows.LedgerFault;
+import io.unidatum.exchange.ledger.rows.StartPoint;
 import io.unidatum.exchange.runtime.health.UpgradeWindow;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * stored position then shows whether an interrupted commit took effect. Calls block, so the writer has its own thread.
  * {@link #state()} is thread safe.
  */
-final class LedgerWriter implements Agent {
+public final class LedgerWriter implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(LedgerWriter.class);
 
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -120,7 +123,7 @@ final class LedgerWriter implements Agent {
     }
 
     /** Returns a snapshot of the writer's state. Thread safe. */
-    WriterState state() {
+    public WriterState state() {
         return state;
     }
 

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.migration.LedgerMigration;
+import io.unidatum.exchange.ledger.migration.StoredEncoding;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;

@@ -13,7 +13,7 @@ import io.unidatum.exchange.client.journal.JournalPoint;
  * @param batchesWritten since the start of the process.
  * @param reloads the number of unexpected changes to the stored position since the process started.
  */
-record WriterState(
+public record WriterState(
         Role role,
         JournalPoint committed,
         long committedTimeNs,

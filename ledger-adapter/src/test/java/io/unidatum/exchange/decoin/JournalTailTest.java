@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.decoin.JournalTail.Booking;
 import io.unidatum.exchange.decoin.JournalTail.Run;
 import io.unidatum.exchange.decoin.JournalTail.Trade;
-import io.unidatum.exchange.ledger.DecTrade;
+import io.unidatum.exchange.ledger.events.DecTrade;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

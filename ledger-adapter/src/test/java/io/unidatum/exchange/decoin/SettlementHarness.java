@@ -1,8 +1,8 @@
 package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
-import io.unidatum.exchange.ledger.DecListener;
-import io.unidatum.exchange.ledger.DecTrade;
+import io.unidatum.exchange.ledger.events.DecListener;
+import io.unidatum.exchange.ledger.events.DecTrade;
 import io.unidatum.exchange.ledger.fence.Terms;
 import java.net.URI;
 import java.util.ArrayList;

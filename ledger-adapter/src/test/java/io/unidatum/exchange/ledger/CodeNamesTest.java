@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.ledger.rows.LedgerKind;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;

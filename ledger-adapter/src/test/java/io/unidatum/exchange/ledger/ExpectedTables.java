@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks the tables against a journal's events. {@link PlainLedger} is the oracle of the batched writer. */
-final class ExpectedTables {
+public final class ExpectedTables {
     private ExpectedTables() {}
 
     /** Compares a database with a journal up to the given sequence, and returns the differences. */
-    static List<String> differences(
+    public static List<String> differences(
             final TestJournal journal, final long sequence, final TestPostgres postgres, final String database)
             throws SQLException {
         final PlainLedger expected = new PlainLedger(sequence);

@@ -37,7 +37,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /** Writes scripted journal events. No state machine validates them. */
-final class JournalScript {
+public final class JournalScript {
     static final long T0_NS = 1_700_000_000_123_456_789L;
 
     private static final int FRAME_HEADER = MessageHeaderEncoder.ENCODED_LENGTH + JournalFrameEncoder.BLOCK_LENGTH;
@@ -50,25 +50,25 @@ final class JournalScript {
     private int length = FRAME_HEADER;
     private int count;
 
-    JournalScript(final TestJournal journal) {
+    public JournalScript(final TestJournal journal) {
         this.journal = journal;
     }
 
     /** Ends the command; the next one is a millisecond later. */
-    void end() {
+    public void end() {
         frame(true);
         timeNs += 1_000_000;
         requestLow++;
     }
 
     /** Advances the time of the following events. */
-    JournalScript later(final long ns) {
+    public JournalScript later(final long ns) {
         timeNs += ns;
         return this;
     }
 
     /** Ends a frame within the command. */
-    void frame(final boolean lastOfCommand) {
+    public void frame(final boolean lastOfCommand) {
         final JournalFrameEncoder frame = new JournalFrameEncoder();
         frame.wrapAndApplyHeader(buffer, 0, header)
                 .firstSequence(journal.end().sequence() + 1)
@@ -84,7 +84,7 @@ final class JournalScript {
         count = 0;
     }
 
-    JournalScript genesis() {
+    public JournalScript genesis() {
         final GenesisAppliedEncoder event = event(new GenesisAppliedEncoder());
         origin(event.origin());
         hash(event.operatorKey(), 7);
@@ -92,14 +92,14 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript asset(final int id, final String name) {
+    public JournalScript asset(final int id, final String name) {
         final AssetCreatedEncoder event = event(new AssetCreatedEncoder());
         origin(event.origin());
         event.assetId(id).name(name);
         return this;
     }
 
-    JournalScript instrument(final long id, final String symbol, final int base, final int quote) {
+    public JournalScript instrument(final long id, final String symbol, final int base, final int quote) {
         final InstrumentCreatedEncoder event = event(new InstrumentCreatedEncoder());
         origin(event.origin());
         event.instrumentId(id)
@@ -113,7 +113,7 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript instrumentStatus(final long id, final InstrumentStatus status, final String reason) {
+    public JournalScript instrumentStatus(final long id, final InstrumentStatus status, final String reason) {
         final InstrumentStatusChangedEncoder event = event(new InstrumentStatusChangedEncoder());
         origin(event.origin());
         event.instrumentId(id)
@@ -124,7 +124,7 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript account(final long id, final int feeTier, final int maxOpenOrders) {
+    public JournalScript account(final long id, final int feeTier, final int maxOpenOrders) {
         final AccountChangedEncoder event = event(new AccountChangedEncoder());
         origin(event.origin());
         event.account(id)
@@ -137,14 +137,14 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript feeTier(final int tier, final int makerRate, final int takerRate) {
+    public JournalScript feeTier(final int tier, final int makerRate, final int takerRate) {
         final FeeTierChangedEncoder event = event(new FeeTierChangedEncoder());
         origin(event.origin());
         event.feeTier((short) tier).makerRate(makerRate).takerRate(takerRate);
         return this;
     }
 
-    JournalScript apiKey(final long account, final long id, final int generation, final boolean enabled) {
+    public JournalScript apiKey(final long account, final long id, final int generation, final boolean enabled) {
         final ApiKeyChangedEncoder event = event(new ApiKeyChangedEncoder());
         origin(event.origin());
         event.account(account).accountSequence(2).apiKeyId(id).generation(generation);
@@ -156,7 +156,7 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript principal(final long key, final Role role, final boolean enabled) {
+    public JournalScript principal(final long key, final Role role, final boolean enabled) {
         final PrincipalChangedEncoder event = event(new PrincipalChangedEncoder());
         origin(event.origin());
         hash(event.publicKey(), key);
@@ -164,21 +164,21 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript encodingVersion(final int version) {
+    public JournalScript encodingVersion(final int version) {
         final EncodingVersionChangedEncoder event = event(new EncodingVersionChangedEncoder());
         origin(event.origin());
         event.encodingVersion(version);
         return this;
     }
 
-    JournalScript stateHash(final long hash) {
+    public JournalScript stateHash(final long hash) {
         final StateHashRecordedEncoder event = event(new StateHashRecordedEncoder());
         origin(event.origin());
         event.stateHash(hash).algorithm(1);
         return this;
     }
 
-    JournalScript balance(
+    public JournalScript balance(
             final BalanceChangeKind kind,
             final long account,
             final int asset,
@@ -201,7 +201,7 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript accepted(
+    public JournalScript accepted(
             final long order,
             final long account,
             final long instrument,
@@ -232,7 +232,8 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript rested(final long order, final long instrument, final Side side, final long price, final long open) {
+    public JournalScript rested(
+            final long order, final long instrument, final Side side, final long price, final long open) {
         final OrderRestedEncoder event = event(new OrderRestedEncoder());
         event.orderId(order)
                 .instrumentSequence(1)
@@ -244,7 +245,7 @@ final class JournalScript {
     }
 
     /** Appends a trade. The caller sets the balances and open quantities on the returned encoder. */
-    TradeEncoder trade(
+    public TradeEncoder trade(
             final long trade,
             final long instrument,
             final Side takerSide,
@@ -262,7 +263,7 @@ final class JournalScript {
                 .kind(TradeKind.NULL_VAL);
     }
 
-    JournalScript cancelled(
+    public JournalScript cancelled(
             final long order,
             final long account,
             final long instrument,
@@ -289,7 +290,7 @@ final class JournalScript {
         return this;
     }
 
-    JournalScript amended(
+    public JournalScript amended(
             final long order,
             final long account,
             final long instrument,

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.runtime.health.Diagnosis;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;

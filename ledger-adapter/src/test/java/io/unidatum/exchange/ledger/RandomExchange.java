@@ -22,7 +22,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Runs random commands through the real state machine, and exposes its journal and its final state. */
-final class RandomExchange {
+public final class RandomExchange {
     private static final int SNAPSHOT_ONLY_FLAGS =
             OrderFlagsEncoder.interrupted((short) 0, true) | OrderFlagsEncoder.standby((short) 0, true);
 
@@ -33,7 +33,7 @@ final class RandomExchange {
         this(seed, 3);
     }
 
-    RandomExchange(final long seed, final int encodingVersion) {
+    public RandomExchange(final long seed, final int encodingVersion) {
         history = new RandomHistory(
                 seed,
                 encodingVersion,
@@ -41,12 +41,12 @@ final class RandomExchange {
                         journal.append(buffer, offset, length));
     }
 
-    TestJournal journal() {
+    public TestJournal journal() {
         return journal;
     }
 
     /** Keeps the sub-accounts and fee tiers as they were opened, so that tier 1 always pays a rebate. */
-    RandomExchange withFixedFirms() {
+    public RandomExchange withFixedFirms() {
         history.omit(SetSubAccountDecoder.TEMPLATE_ID);
         history.omit(SetFeeTierDecoder.TEMPLATE_ID);
         history.omit(SetVolumeTierDecoder.TEMPLATE_ID);
@@ -59,12 +59,12 @@ final class RandomExchange {
         return this;
     }
 
-    void run(final int commands) {
+    public void run(final int commands) {
         history.run(commands);
     }
 
     /** Returns the state machine's balances, each as {@code account|asset|available|held}. */
-    List<String> balances() {
+    public List<String> balances() {
         final BalanceStateDecoder decoder = new BalanceStateDecoder();
         return lines(BalanceStateDecoder.TEMPLATE_ID, (buffer, header) -> {
             decoder.wrapAndApplyHeader(buffer, 0, header);

@@ -3,6 +3,8 @@ package io.unidatum.exchange.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.journal.JournalPoint;
+import io.unidatum.exchange.ledger.events.DecListener;
+import io.unidatum.exchange.ledger.rows.StartPoint;
 import io.unidatum.exchange.sbe.common.BalanceChangeKind;
 import io.unidatum.exchange.sbe.common.Side;
 import java.util.Map;

@@ -16,9 +16,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A fake cluster that records journal acknowledgements and returns a configurable response. */
-final class RecordingGateway implements CommandGateway {
+public final class RecordingGateway implements CommandGateway {
     final List<String> told = new ArrayList<>();
-    final List<Long> sequences = new ArrayList<>();
+    public final List<Long> sequences = new ArrayList<>();
     RejectReason reason = RejectReason.NONE;
     long eventSequence;
 

@@ -22,7 +22,7 @@ import java.util.Random;
  * A small simulated market that writes its own journal, with consistent balances. Sellers place resting orders at 100
  * USD, and each buyer fills half of the oldest one. Makers pay no fee, and takers pay 0.2%.
  */
-final class ScriptedMarket {
+public final class ScriptedMarket {
     private static final int DEC = 1;
     private static final int USD = 2;
     private static final long DEC_USD = 1;
@@ -43,7 +43,7 @@ final class ScriptedMarket {
     private final List<long[]> held = new ArrayList<>();
     private long nextWithdrawal = 1;
 
-    TestJournal journal() {
+    public TestJournal journal() {
         return journal;
     }
 
@@ -52,7 +52,7 @@ final class ScriptedMarket {
     }
 
     /** Creates assets, the instrument and funded accounts. */
-    void open() {
+    public void open() {
         script.genesis()
                 .feeTier(0, 0, 2_000)
                 .account(ReservedAccounts.FEES, 0, 0)
@@ -67,7 +67,7 @@ final class ScriptedMarket {
     }
 
     /** In each round, places one resting order and one that fills half of the oldest. */
-    void trade(final int rounds) {
+    public void trade(final int rounds) {
         for (int i = 0; i < rounds; i++) {
             rest(FIRST_ACCOUNT + turn % ACCOUNTS);
             take(FIRST_ACCOUNT + (turn + 2) % ACCOUNTS);

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.ledger;
 
+import io.unidatum.exchange.ledger.events.DecListener;
 import io.unidatum.exchange.ledger.fence.Terms;
+import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.testing.Deadline;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -10,16 +12,16 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** Steps the follower and the writer on the test's thread, so that the test can stop them at an exact point. */
-final class StepwiseLedger implements AutoCloseable {
+public final class StepwiseLedger implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     final JournalFollower follower;
-    final LedgerWriter writer;
+    public final LedgerWriter writer;
     final Terms terms = new Terms();
     private final BatchExchange exchange = new BatchExchange();
     private final FaultListener faults = new FaultListener(fault -> {});
 
-    StepwiseLedger(final LedgerContext context, final JournalSource journal, final WriteStep.Listener steps) {
+    public StepwiseLedger(final LedgerContext context, final JournalSource journal, final WriteStep.Listener steps) {
         this(context, journal, steps, LedgerStore.LOCK_KEY);
     }
 
@@ -56,11 +58,11 @@ final class StepwiseLedger implements AutoCloseable {
                 SystemEpochClock.INSTANCE);
     }
 
-    LedgerFault fault() {
+    public LedgerFault fault() {
         return faults.fault();
     }
 
-    long committed() {
+    public long committed() {
         return writer.state().committed().sequence();
     }
 
@@ -69,7 +71,7 @@ final class StepwiseLedger implements AutoCloseable {
     }
 
     /** Steps until the condition holds. */
-    void stepUntil(final BooleanSupplier condition) {
+    public void stepUntil(final BooleanSupplier condition) {
         final Deadline deadline = Deadline.after(DEADLINE);
         while (!condition.getAsBoolean()) {
             if (follower.doWork() + writer.doWork() == 0) {
@@ -91,7 +93,7 @@ final class StepwiseLedger implements AutoCloseable {
     }
 
     /** Steps until the whole journal is in the database. */
-    void catchUp(final TestJournal journal) {
+    public void catchUp(final TestJournal journal) {
         stepUntil(() -> committed() == journal.end().sequence() || fault() != null);
         if (fault() != null) {
             throw fault();

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** An in-memory substitute for the archived journal. One thread appends, and any number of feeds read. */
-final class TestJournal implements JournalSource {
+public final class TestJournal implements JournalSource {
     private final List<Frame> frames = new CopyOnWriteArrayList<>();
     private final FrameReader appended = new FrameReader();
     private volatile JournalPoint end = JournalPoint.START;
@@ -38,21 +38,21 @@ final class TestJournal implements JournalSource {
         end = after;
     }
 
-    JournalPoint end() {
+    public JournalPoint end() {
         return end;
     }
 
-    List<Frame> frames() {
+    public List<Frame> frames() {
         return frames;
     }
 
     /** Limits the number of frames that are visible to feeds. */
-    void limit(final int newLimit) {
+    public void limit(final int newLimit) {
         limit = newLimit;
     }
 
     /** Sets the number of frames that a feed delivers per poll. */
-    void framesPerPoll(final int newFramesPerPoll) {
+    public void framesPerPoll(final int newFramesPerPoll) {
         framesPerPoll = newFramesPerPoll;
     }
 
@@ -82,7 +82,7 @@ final class TestJournal implements JournalSource {
         return start + aligned;
     }
 
-    record Frame(byte[] bytes, JournalPoint before, JournalPoint after, boolean lastOfCommand) {}
+    public record Frame(byte[] bytes, JournalPoint before, JournalPoint after, boolean lastOfCommand) {}
 
     private final class MemoryFeed implements Feed {
         private final JournalHandler handler;

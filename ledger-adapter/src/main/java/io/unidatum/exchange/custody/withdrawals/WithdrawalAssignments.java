@@ -1,8 +1,8 @@
 package io.unidatum.exchange.custody.withdrawals;
 
-import io.unidatum.exchange.ledger.StoredEncoding;
 import io.unidatum.exchange.ledger.cluster.LedgerBarrier;
 import io.unidatum.exchange.ledger.fence.Database;
+import io.unidatum.exchange.ledger.migration.StoredEncoding;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.operator.preflight;
 
-import io.unidatum.exchange.ledger.LedgerMigration;
+import io.unidatum.exchange.ledger.migration.LedgerMigration;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;

@@ -7,7 +7,7 @@ import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
 import io.unidatum.exchange.cli.operator.admin.action.ClusterCapacity;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.cluster.SnapshotPauses;
-import io.unidatum.exchange.ledger.LedgerMigration;
+import io.unidatum.exchange.ledger.migration.LedgerMigration;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Ed25519Key;

@@ -11,7 +11,7 @@ import io.unidatum.exchange.gateway.core.orders.OrderParser;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
-import io.unidatum.exchange.ledger.OrderCopy;
+import io.unidatum.exchange.ledger.rows.OrderCopy;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderSpec;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealth;
-import io.unidatum.exchange.ledger.UpgradeReport;
+import io.unidatum.exchange.ledger.migration.UpgradeReport;
 import io.unidatum.exchange.runtime.health.HealthJson;
 import java.util.ArrayList;
 import java.util.List;
