@@ -37,7 +37,7 @@
     <module>libraries/command-support</module>
     <module>apps/bank-import</module>
     <module>apps/operator</module>
-    <module>apps/console</module>
+    <module>apps/operators-page</module>
     <module>apps/launcher</module>
     <module>tools/benchmarks</module>
     <module>tools/drills</module>
@@ -414,7 +414,7 @@
       </dependency>
       <dependency>
         <groupId>io.unidatum.exchange</groupId>
-        <artifactId>console</artifactId>
+        <artifactId>operators-page</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

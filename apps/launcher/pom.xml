@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>
-      <artifactId>console</artifactId>
+      <artifactId>operators-page</artifactId>
     </dependency>
     <dependency>
       <groupId>io.unidatum.exchange</groupId>

@@ -84,8 +84,8 @@
         <targetPath>io/unidatum/exchange/web</targetPath>
       </resource>
       <resource>
-        <directory>../console</directory>
-        <targetPath>io/unidatum/exchange/web/desk</targetPath>
+        <directory>../operators-page</directory>
+        <targetPath>io/unidatum/exchange/web/operators-page</targetPath>
       </resource>
       <resource>
         <directory>../status</directory>
@@ -111,11 +111,11 @@
             <configuration>
               <target>
                 <delete>
-                  <fileset dir="${pages}" excludes="**/*.class,desk/,status/,proof/" erroronmissingdir="false">
+                  <fileset dir="${pages}" excludes="**/*.class,operators-page/,status/,proof/" erroronmissingdir="false">
                     <present present="srconly" targetdir="../trading"/>
                   </fileset>
-                  <fileset dir="${pages}/desk" erroronmissingdir="false">
-                    <present present="srconly" targetdir="../console"/>
+                  <fileset dir="${pages}/operators-page" erroronmissingdir="false">
+                    <present present="srconly" targetdir="../operators-page"/>
                   </fileset>
                   <fileset dir="${pages}/status" erroronmissingdir="false">
                     <present present="srconly" targetdir="../status"/>

@@ -124,7 +124,7 @@ step_withdraw() {
     operator reconcile
 }
 
-page() { curl --silent --fail --max-time 10 --noproxy '*' --header 'X-Desk: 1' "http://127.0.0.1:19091$1" "${@:2}"; }
+page() { curl --silent --fail --max-time 10 --noproxy '*' --header 'X-Operators-Page: 1' "http://127.0.0.1:19091$1" "${@:2}"; }
 
 step_page() {
     local link

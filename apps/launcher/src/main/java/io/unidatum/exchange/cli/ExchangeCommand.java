@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.console.DeskCommand;
 import io.unidatum.exchange.cli.execution.CommandLines;
 import io.unidatum.exchange.cli.operator.admin.AdminCommand;
 import io.unidatum.exchange.cli.operator.admin.funds.ReconcileCommand;
@@ -29,6 +28,7 @@ import io.unidatum.exchange.cli.operator.status.HealthCommand;
 import io.unidatum.exchange.cli.operator.status.LogsCommand;
 import io.unidatum.exchange.cli.operator.status.StatusCommand;
 import io.unidatum.exchange.cli.operator.upgrade.UpgradeCommand;
+import io.unidatum.exchange.cli.page.DeskCommand;
 import io.unidatum.exchange.cli.process.AccountsCommand;
 import io.unidatum.exchange.cli.process.DecoinGateCommand;
 import io.unidatum.exchange.cli.process.GatewayCommand;

@@ -200,11 +200,11 @@ class DependencyDirectionTest {
     static final ArchRule CLIENT_LIBRARIES_USE_NO_APPLICATION = usesOnly("client", "runtime", "protocol", "sbe");
 
     @ArchTest
-    static final ArchRule ONLY_THE_ROOT_COMMAND_USES_THE_CONSOLE = noProductClassesThat()
-            .resideOutsideOfPackages(ROOT + "cli", ROOT + "cli.console..")
+    static final ArchRule ONLY_THE_ROOT_COMMAND_USES_THE_OPERATORS_PAGE = noProductClassesThat()
+            .resideOutsideOfPackages(ROOT + "cli", ROOT + "cli.page..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(ROOT + "cli.console..");
+            .resideInAPackage(ROOT + "cli.page..");
 
     @ArchTest
     static final ArchRule PROCESSES_START_WITHOUT_OPERATORS_COMMANDS = noProductClassesThat()
@@ -222,7 +222,7 @@ class DependencyDirectionTest {
 
     @ArchTest
     static final ArchRule OPERATORS_TOOLS_USE_NO_PROCESS_COMMAND = noProductClassesThat()
-            .resideInAnyPackage(packages("cli.operator", "cli.console"))
+            .resideInAnyPackage(packages("cli.operator", "cli.page"))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "cli.process..");

@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
 final class PageFiles {
     static final String TRADING = "index.html";
     static final String OPERATOR = "operator.html";
-    static final String DESK = "desk.html";
+    static final String OPERATORS_PAGE = "operators-page.html";
     static final String STATUS = "status.html";
     static final String PROOF = "proof.html";
     static final List<String> TRANSLATED = List.of(TRADING, STATUS, PROOF);
-    private static final List<String> PAGES = List.of(TRADING, OPERATOR, DESK, STATUS, PROOF);
+    private static final List<String> PAGES = List.of(TRADING, OPERATOR, OPERATORS_PAGE, STATUS, PROOF);
 
     static final int VERSION_BYTES = 8;
 

@@ -47,8 +47,8 @@ public final class Pages {
     }
 
     /** Adds the operators' page at {@code /}. A separate process serves it, never a gateway. */
-    public void addDesk(final Router router) {
-        add(router, "/", page(PageFiles.DESK));
+    public void addOperatorsPage(final Router router) {
+        add(router, "/", page(PageFiles.OPERATORS_PAGE));
     }
 
     private void add(final Router router, final String path, final Handler<RoutingContext> page) {

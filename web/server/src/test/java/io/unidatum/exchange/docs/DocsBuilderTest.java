@@ -171,7 +171,7 @@ class DocsBuilderTest {
                         .forEach(folders::add);
             }
         }
-        for (final String folder : List.of("server/src/main", "trading", "console", "status", "proof")) {
+        for (final String folder : List.of("server/src/main", "trading", "operators-page", "status", "proof")) {
             folders.add(ROOT.resolve("web").resolve(folder));
         }
         final List<Path> sources = new ArrayList<>();

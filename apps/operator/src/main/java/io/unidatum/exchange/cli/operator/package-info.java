@@ -4,7 +4,7 @@
  * stored data, {@code settlement} with the chains, and {@code recovery} with the changes that a restore has lost.
  * {@code status}, {@code monitor} and {@code shell} inspect a running exchange.
  *
- * <p>The operators' page, in {@code apps/console}, builds on these packages. They must not depend on it, and the
+ * <p>The operators' page, in {@code apps/operators-page}, builds on these packages. They must not depend on it, and the
  * launcher's {@code cli.process} must depend on neither.
  */
 package io.unidatum.exchange.cli.operator;
