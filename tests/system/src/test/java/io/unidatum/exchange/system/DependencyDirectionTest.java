@@ -15,6 +15,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.unidatum.exchange.runtime.DurableFiles;
+import io.unidatum.exchange.runtime.TextFile;
 import io.unidatum.exchange.runtime.settings.PathText;
 import java.util.stream.Stream;
 
@@ -154,7 +155,7 @@ class DependencyDirectionTest {
             .dependOnClassesThat(resideInAPackage("io.unidatum.exchange..")
                     .and(resideOutsideOfPackage(ROOT + "network.."))
                     .and(resideOutsideOfPackage(ROOT + "runtime.http"))
-                    .and(not(belongToAnyOf(DurableFiles.class, PathText.class))));
+                    .and(not(belongToAnyOf(DurableFiles.class, PathText.class, TextFile.class))));
 
     @ArchTest
     static final ArchRule DECOIN_IS_THE_DEPENDENCY_OF_AUDIT_AND_LAUNCHER_ALONE =
