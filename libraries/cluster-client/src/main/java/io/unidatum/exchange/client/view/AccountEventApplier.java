@@ -21,7 +21,7 @@ final class AccountEventApplier {
     }
 
     void onAccount(final AccountChangedDecoder account) {
-        final AccountView view = changes.accountChanged(account.account(), account.accountSequence());
+        final AccountView view = changes.state.accountOf(account.account());
         final boolean bindsFirm = view.status() != account.status() || view.feeTier() != account.feeTier();
         view.terms(account.status(), account.feeTier(), account.maxOpenOrders(), account.maxOrdersPerSecond());
         changes.listener.onAccount(view);
@@ -50,22 +50,20 @@ final class AccountEventApplier {
                 now.windowNs(),
                 now.freezeNs(),
                 now.frozenUntil());
-        changes.accountChanged(now.account(), now.accountSequence());
-        changes.state.put(view);
+        changes.state.accountOf(now.account()).protection(view);
         changes.listener.onProtection(view);
     }
 
     void onLimits(final AccountLimitsChangedDecoder limits) {
-        final AccountView view = changes.accountChanged(limits.account(), limits.accountSequence());
-        changes.state.put(
-                view,
+        final AccountView view = changes.state.accountOf(limits.account());
+        view.limits(
                 (int) limits.instrumentId(),
                 new LimitsView(limits.maxOrderQuantity(), limits.maxOrderNotional(), limits.maxPosition()));
         changes.listener.onAccount(view);
     }
 
     void onDeadManTimer(final DeadManTimerSetDecoder deadManTimer) {
-        final AccountView view = changes.accountChanged(deadManTimer.account(), deadManTimer.accountSequence());
+        final AccountView view = changes.state.accountOf(deadManTimer.account());
         // The event is the same as for a timer that is switched off, but that happens before its deadline.
         final boolean wasDue = view.deadManDeadline() != 0 && view.deadManDeadline() <= changes.time;
         view.deadManHasFired(wasDue && deadManTimer.deadline() == 0);
@@ -75,7 +73,6 @@ final class AccountEventApplier {
     }
 
     void onApiKey(final ApiKeyChangedDecoder apiKey) {
-        changes.accountChanged(apiKey.account(), apiKey.accountSequence());
         final ApiKeyView view = new ApiKeyView(
                 apiKey.apiKeyId(),
                 apiKey.account(),
@@ -91,7 +88,6 @@ final class AccountEventApplier {
     }
 
     void onConnection(final ConnectionChangedDecoder connection) {
-        changes.accountChanged(connection.account(), connection.accountSequence());
         final ConnectionView view = new ConnectionView(
                 connection.account(),
                 connection.connectionId(),
@@ -100,14 +96,14 @@ final class AccountEventApplier {
                 connection.deadline(),
                 connection.state(),
                 changes.sequence);
-        changes.state.put(view);
+        changes.state.accountOf(connection.account()).connection(view);
         changes.listener.onConnection(view);
     }
 
     void onSpendingLimit(final SpendingLimitChangedDecoder limit) {
-        final AccountView owner = changes.accountChanged(limit.account(), limit.accountSequence());
+        final AccountView owner = changes.state.accountOf(limit.account());
         if (limit.assetId() == 0) {
-            changes.state.removeSpendingLimits(limit.apiKeyId());
+            changes.state.spending.remove(limit.apiKeyId());
             owner.openOrders().stream()
                     .filter(order -> order.chargedKey() == limit.apiKeyId())
                     .forEach(order -> order.chargedKey(0));

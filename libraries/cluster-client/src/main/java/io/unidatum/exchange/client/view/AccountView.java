@@ -37,7 +37,6 @@ public final class AccountView {
     private short earnedTier = FeeSchedule.NONE;
     private int maxOpenOrders;
     private int maxOrdersPerSecond;
-    private long accountSequence;
     private long fundsSequence;
     private long fillSequence;
     private long maxMissingOrderId;
@@ -50,11 +49,6 @@ public final class AccountView {
 
     public long account() {
         return account;
-    }
-
-    /** The sequence number of the account's last event, counted per account. */
-    public long accountSequence() {
-        return accountSequence;
     }
 
     /** The status, which determines whether the account may trade. */
@@ -349,14 +343,6 @@ public final class AccountView {
         }
     }
 
-    /** Whether the account has a position, risk limits or maker protection in an instrument. */
-    boolean hasStateIn(final int instrumentId) {
-        final PositionView held = position(instrumentId);
-        return held != null && !held.position().isBlank()
-                || extras.limits.containsKey(instrumentId)
-                || extras.protections.containsKey(instrumentId);
-    }
-
     void limits(final int instrumentId, final LimitsView newLimits) {
         final LimitsView set = newLimits.equals(LimitsView.NONE) ? null : newLimits;
         if (instrumentId == 0) {
@@ -418,10 +404,6 @@ public final class AccountView {
         maxMissingOrderId = Math.max(maxMissingOrderId, orderId);
         maxMissingSequence = Math.max(maxMissingSequence, sequence);
         maxMissingTime = Math.max(maxMissingTime, acceptedTime);
-    }
-
-    void accountSequence(final long sequence) {
-        this.accountSequence = sequence;
     }
 
     void terms(final AccountStatus newStatus, final int tier, final long openOrderLimit, final long orderRateLimit) {

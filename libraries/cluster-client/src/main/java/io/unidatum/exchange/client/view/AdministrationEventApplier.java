@@ -1,12 +1,10 @@
 package io.unidatum.exchange.client.view;
 
-import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.event.AssetChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
-import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.FeeTierChangedDecoder;
 import io.unidatum.exchange.sbe.event.GenesisAppliedDecoder;
@@ -30,8 +28,6 @@ final class AdministrationEventApplier {
     }
 
     void onGenesis(final GenesisAppliedDecoder genesis) {
-        state.isInitialised = true;
-        state.clusterName = genesis.clusterName();
         final String key = Hashes.hex(genesis.operatorKey());
         state.principals.put(key, new PrincipalView(key, Role.OPERATOR, true));
     }
@@ -72,11 +68,6 @@ final class AdministrationEventApplier {
         state.encodingVersion = encodingVersion.encodingVersion();
     }
 
-    void onCapacity(final CapacityChangedDecoder capacity) {
-        state.capacity = Capacity.decode(capacity.limits());
-        state.reportedUsage = Capacity.decode(capacity.usage());
-    }
-
     void onInstrument(final InstrumentCreatedDecoder instrument) {
         final InstrumentView view = new InstrumentView(
                 (int) instrument.instrumentId(),
@@ -92,8 +83,7 @@ final class AdministrationEventApplier {
     }
 
     void onInstrumentStatus(final InstrumentStatusChangedDecoder instrumentStatus) {
-        final InstrumentView view =
-                changes.bookChanged(instrumentStatus.instrumentId(), instrumentStatus.instrumentSequence());
+        final InstrumentView view = changes.instrument(instrumentStatus.instrumentId());
         if (view != null) {
             final long until = instrumentStatus.until();
             view.status(
@@ -103,8 +93,7 @@ final class AdministrationEventApplier {
     }
 
     void onInstrumentRules(final InstrumentRulesChangedDecoder instrumentRules) {
-        final InstrumentView view =
-                changes.bookChanged(instrumentRules.instrumentId(), instrumentRules.instrumentSequence());
+        final InstrumentView view = changes.instrument(instrumentRules.instrumentId());
         if (view != null) {
             view.rules(
                     instrumentRules.maxOrderQuantity(),
@@ -117,7 +106,7 @@ final class AdministrationEventApplier {
     }
 
     void onListing(final ListingChangedDecoder listing) {
-        final InstrumentView view = changes.bookChanged(listing.instrumentId(), listing.instrumentSequence());
+        final InstrumentView view = changes.instrument(listing.instrumentId());
         if (view != null) {
             view.listing(listing.listing(), listing.openTime(), listing.openingAuctionNs());
             changes.listener.onInstrument(view);
@@ -125,7 +114,7 @@ final class AdministrationEventApplier {
     }
 
     void onInstrumentTerms(final InstrumentTermsChangedDecoder terms) {
-        final InstrumentView view = changes.bookChanged(terms.instrumentId(), terms.instrumentSequence());
+        final InstrumentView view = changes.instrument(terms.instrumentId());
         if (view != null) {
             state.trailing.onTickChange(view, terms.tickSize());
             view.terms(terms.tickSize(), terms.lotSize(), terms.minNotional());

@@ -4,7 +4,6 @@ import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.client.market.Book;
 import io.unidatum.exchange.client.market.BookBuilder;
-import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import java.util.Arrays;
 import java.util.Collection;
@@ -174,32 +173,9 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
         return state.encodingVersion;
     }
 
-    /** The limits of the exchange. */
-    public Capacity capacity() {
-        return state.capacity;
-    }
-
-    /**
-     * Returns the current usage of each limited resource. The view does not track cached request outcomes or deposit
-     * ids, so those two counts date from the state image or the last capacity change.
-     */
-    public Capacity usage() {
-        return Capacity.of(state::usage);
-    }
-
     /** The estimated size of the history cache, in bytes. */
     public long historyBytes() {
         return state.history.bytes();
-    }
-
-    /** Whether the genesis command has been executed. */
-    public boolean isInitialised() {
-        return state.isInitialised;
-    }
-
-    /** The name of this exchange as given by the genesis command; empty before that. */
-    public String clusterName() {
-        return state.clusterName;
     }
 
     /** Returns the asset with this id, or null if there is none. */

@@ -50,7 +50,8 @@ final class FirmImage {
             }
             case MakerProtectionStateDecoder.TEMPLATE_ID -> {
                 protection.wrap(buffer, offset, blockLength, version);
-                state.put(new ProtectionView(
+                final AccountView owner = state.accountOf(protection.account());
+                owner.protection(new ProtectionView(
                         protection.account(),
                         (int) protection.instrumentId(),
                         protection.quantity(),
@@ -64,7 +65,7 @@ final class FirmImage {
                                 .account())
                         .deadManCoversFirm(true);
             default -> {
-                // The view does not need deposit ids or cached request outcomes.
+                // The view does not need capacities, deposit ids or cached request outcomes.
             }
         }
     }

@@ -31,7 +31,7 @@ final class FundEventApplier {
     }
 
     void onBalance(final BalanceChangedDecoder balance) {
-        final AccountView account = changes.accountChanged(balance.account(), balance.accountSequence());
+        final AccountView account = changes.state.accountOf(balance.account());
         changes.setBalance(balance.account(), balance.assetId(), balance.available(), balance.held());
         if (balance.kind() == BalanceChangeKind.DEPOSIT) {
             account.fundsSequence(changes.sequence);
@@ -60,7 +60,6 @@ final class FundEventApplier {
     }
 
     void onRequested(final WithdrawalRequestedDecoder requested) {
-        changes.accountChanged(requested.account(), requested.accountSequence());
         final WithdrawalView withdrawal = new WithdrawalView(
                 requested.withdrawalId(),
                 requested.account(),
@@ -83,11 +82,11 @@ final class FundEventApplier {
 
     /** Only the ledger keeps the request, because a snapshot does not have it. */
     void onCancelRequested(final WithdrawalCancelRequestedDecoder cancel) {
-        changes.accountChanged(cancel.account(), cancel.accountSequence()).fundsSequence(changes.sequence);
+        changes.state.accountOf(cancel.account()).fundsSequence(changes.sequence);
     }
 
     void onEnded(final WithdrawalEndedDecoder ended) {
-        final AccountView account = changes.accountChanged(ended.account(), ended.accountSequence());
+        final AccountView account = changes.state.accountOf(ended.account());
         final WithdrawalView before = account.withdrawal(ended.withdrawalId());
         final boolean completed = ended.state() == WithdrawalState.COMPLETED;
         final WithdrawalView withdrawal = new WithdrawalView(

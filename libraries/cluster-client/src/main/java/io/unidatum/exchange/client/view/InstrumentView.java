@@ -25,7 +25,6 @@ public final class InstrumentView {
     private long auctionDuration;
     private InstrumentStatus status;
     private long statusUntil;
-    private long instrumentSequence;
     private long lastPrice;
 
     InstrumentView(
@@ -145,11 +144,6 @@ public final class InstrumentView {
         return status;
     }
 
-    /** The instrument sequence of the last book event; 0 if there was none. */
-    public long instrumentSequence() {
-        return instrumentSequence;
-    }
-
     /** The price of the last trade, in units of 10<sup>-8</sup> quote per base; 0 if there was none. */
     public long lastPrice() {
         return lastPrice;
@@ -195,10 +189,6 @@ public final class InstrumentView {
         this.collar = newCollar;
         this.haltDuration = newHaltDuration;
         this.auctionDuration = newAuctionDuration;
-    }
-
-    void instrumentSequence(final long sequence) {
-        this.instrumentSequence = sequence;
     }
 
     void lastPrice(final long price) {

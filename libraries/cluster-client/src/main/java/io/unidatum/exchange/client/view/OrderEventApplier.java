@@ -10,8 +10,6 @@ import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
 import io.unidatum.exchange.sbe.event.OrderReducedDecoder;
-import io.unidatum.exchange.sbe.event.OrderRefilledDecoder;
-import io.unidatum.exchange.sbe.event.OrderRestedDecoder;
 import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 
@@ -28,18 +26,7 @@ final class OrderEventApplier {
         this.state = changes.state;
     }
 
-    void onRested(final OrderRestedDecoder rested) {
-        changes.bookChanged(rested.instrumentId(), rested.instrumentSequence());
-        onDisplayed(rested.orderId());
-    }
-
-    void onRefilled(final OrderRefilledDecoder refilled) {
-        changes.bookChanged(refilled.instrumentId(), refilled.instrumentSequence());
-        onDisplayed(refilled.orderId());
-    }
-
     void onAccepted(final OrderAcceptedDecoder accepted) {
-        changes.accountChanged(accepted.account(), accepted.accountSequence());
         final OrderView order = new OrderView(
                 accepted.orderId(),
                 accepted.account(),
@@ -59,7 +46,7 @@ final class OrderEventApplier {
                 order.account(), order.instrumentId(), order.side(), accepted.available(), accepted.held());
     }
 
-    private void onDisplayed(final long orderId) {
+    void onDisplayed(final long orderId) {
         final OrderView order = state.orders.get(orderId);
         if (order != null) {
             order.touched(changes.time, changes.sequence);
@@ -68,7 +55,6 @@ final class OrderEventApplier {
     }
 
     void onTerms(final OrderTermsDecoder terms) {
-        changes.accountChanged(terms.account(), terms.accountSequence());
         final OrderView order = state.orders.get(terms.orderId());
         if (order != null) {
             order.specialTerms(OrderSpecCodec.withSpecialTerms(OrderSpec.NONE, terms));
@@ -95,8 +81,6 @@ final class OrderEventApplier {
     }
 
     void onCancelled(final OrderCancelledDecoder cancelled) {
-        changes.bookChanged(cancelled.instrumentId(), cancelled.instrumentSequence());
-        changes.accountChanged(cancelled.account(), cancelled.accountSequence());
         final OrderView order = state.orders.get(cancelled.orderId());
         if (order != null) {
             order.cancel(cancelled.status(), cancelled.reason());
@@ -116,8 +100,6 @@ final class OrderEventApplier {
     }
 
     void onAmended(final OrderAmendedDecoder amended) {
-        changes.bookChanged(amended.instrumentId(), amended.instrumentSequence());
-        changes.accountChanged(amended.account(), amended.accountSequence());
         final OrderView order = state.orders.get(amended.orderId());
         if (order != null) {
             final boolean keepsPriority = amended.priorityKept() == BooleanType.TRUE;
@@ -147,7 +129,6 @@ final class OrderEventApplier {
     }
 
     void onTriggered(final OrderTriggeredDecoder triggered) {
-        changes.accountChanged(triggered.account(), triggered.accountSequence());
         final OrderView order = state.orders.get(triggered.orderId());
         if (order != null) {
             state.trailing.remove(order);
@@ -163,8 +144,6 @@ final class OrderEventApplier {
     }
 
     void onReduced(final OrderReducedDecoder reduced) {
-        changes.bookChanged(reduced.instrumentId(), reduced.instrumentSequence());
-        changes.accountChanged(reduced.account(), reduced.accountSequence());
         final OrderView order = state.orders.get(reduced.orderId());
         if (order != null) {
             order.terms(order.price(), order.quantity() - reduced.quantity(), reduced.leaves());

@@ -4,7 +4,6 @@ import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.TradingVolume;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
-import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
 /** Applies trades to the view, updating both orders, both accounts' balances and positions, and the last price. */
@@ -17,14 +16,8 @@ final class TradeEventApplier {
         this.state = changes.state;
     }
 
-    void onUncrossed(final AuctionUncrossedDecoder uncrossed) {
-        changes.bookChanged(uncrossed.instrumentId(), uncrossed.instrumentSequence());
-    }
-
     void onTrade(final TradeDecoder trade) {
-        final InstrumentView traded = changes.bookChanged(trade.instrumentId(), trade.instrumentSequence());
-        changes.accountChanged(trade.makerAccount(), trade.makerAccountSequence());
-        changes.accountChanged(trade.takerAccount(), trade.takerAccountSequence());
+        final InstrumentView traded = changes.instrument(trade.instrumentId());
         state.trailing.onTrade(trade);
         final Side takerSide = trade.takerSide();
         final Side makerSide = takerSide == Side.BUY ? Side.SELL : Side.BUY;

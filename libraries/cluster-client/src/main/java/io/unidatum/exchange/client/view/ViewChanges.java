@@ -13,28 +13,15 @@ final class ViewChanges {
         this.state = state;
     }
 
-    /**
-     * Records an event's instrument sequence, unless it is 0, which means that the book did not change. Returns the
-     * instrument, or null if it is unknown.
-     */
-    InstrumentView bookChanged(final long instrumentId, final long instrumentSequence) {
-        final InstrumentView view = state.instruments.get((int) instrumentId);
-        if (view != null && instrumentSequence != 0) {
-            view.instrumentSequence(instrumentSequence);
-        }
-        return view;
-    }
-
-    AccountView accountChanged(final long accountId, final long accountSequence) {
-        final AccountView view = state.accountOf(accountId);
-        view.accountSequence(accountSequence);
-        return view;
+    /** Returns the instrument with this id, or null if it is unknown. */
+    InstrumentView instrument(final long instrumentId) {
+        return state.instruments.get((int) instrumentId);
     }
 
     /** Sets the balance of the asset that an order holds: quote for a buy, base for a sell. */
     void setHeldAsset(
             final long accountId, final long instrumentId, final Side side, final long available, final long held) {
-        final InstrumentView view = state.instruments.get((int) instrumentId);
+        final InstrumentView view = instrument(instrumentId);
         if (view != null) {
             setBalance(accountId, side == Side.BUY ? view.quoteAsset() : view.baseAsset(), available, held);
         }

@@ -7,9 +7,7 @@ import io.unidatum.exchange.sbe.event.AccountLimitsChangedDecoder;
 import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
-import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
-import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
@@ -120,18 +118,8 @@ final class ViewEvents implements EventListener {
     }
 
     @Override
-    public void onAuctionUncrossed(final AuctionUncrossedDecoder event) {
-        trades.onUncrossed(event);
-    }
-
-    @Override
     public void onBalanceChanged(final BalanceChangedDecoder event) {
         funds.onBalance(event);
-    }
-
-    @Override
-    public void onCapacityChanged(final CapacityChangedDecoder event) {
-        administration.onCapacity(event);
     }
 
     @Override
@@ -221,12 +209,12 @@ final class ViewEvents implements EventListener {
 
     @Override
     public void onOrderRefilled(final OrderRefilledDecoder event) {
-        orders.onRefilled(event);
+        orders.onDisplayed(event.orderId());
     }
 
     @Override
     public void onOrderRested(final OrderRestedDecoder event) {
-        orders.onRested(event);
+        orders.onDisplayed(event.orderId());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.client.view;
 
-import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.OrderSpecCodec;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
-import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
@@ -38,7 +36,6 @@ final class ViewImage {
     private final SnapshotHeaderDecoder header = new SnapshotHeaderDecoder();
     private int snapshotVersion;
     private long lastOrderId;
-    private final CapacityStateDecoder capacity = new CapacityStateDecoder();
     private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
     private final AssetStateDecoder asset = new AssetStateDecoder();
     private final InstrumentStateDecoder instrument = new InstrumentStateDecoder();
@@ -73,11 +70,6 @@ final class ViewImage {
         // Version 1 snapshots do not populate the fields added in schema version 1, so decode them as version 0.
         final int version = snapshotVersion < 2 ? 0 : schemaVersion;
         switch (templateId) {
-            case CapacityStateDecoder.TEMPLATE_ID -> {
-                capacity.wrap(buffer, offset, blockLength, version);
-                state.capacity = Capacity.decode(capacity.limits());
-                state.reportedUsage = Capacity.decode(capacity.usage());
-            }
             case FeeTierStateDecoder.TEMPLATE_ID -> {
                 feeTier.wrap(buffer, offset, blockLength, version);
                 state.put(new FeeTierView(feeTier.feeTier(), feeTier.makerRate(), feeTier.takerRate()));
@@ -151,8 +143,6 @@ final class ViewImage {
         snapshotVersion = header.snapshotVersion();
         lastOrderId = header.nextOrderId() - 1;
         state.clear();
-        state.isInitialised = header.initialised() == BooleanType.TRUE;
-        state.clusterName = header.clusterName();
         state.encodingVersion = header.encodingVersion();
         state.sequence = header.lastSequence();
         state.imageSequence = state.sequence;
@@ -189,14 +179,12 @@ final class ViewImage {
             view.listing(instrument.listing(), opensAt, instrument.openingAuctionNs());
             view.terms(instrument.tickSize(), instrument.lotSize(), instrument.minNotional());
         }
-        view.instrumentSequence(instrument.instrumentSequence());
         view.lastPrice(instrument.lastPrice());
         state.put(view);
     }
 
     private void onAccount() {
         final AccountView view = state.accountOf(account.account());
-        view.accountSequence(account.accountSequence());
         view.fundsSequence(state.sequence);
         if (lastOrderId != 0) {
             view.forgotten(lastOrderId, state.sequence, state.time);
@@ -280,15 +268,15 @@ final class ViewImage {
         state.changePosition(
                 view, instrumentId, held -> held.set(position.quantity(), position.cost(), position.realised()));
         if (position.hasLimits() == BooleanType.TRUE) {
-            state.put(
-                    view,
+            view.limits(
                     instrumentId,
                     new LimitsView(position.maxOrderQuantity(), position.maxOrderNotional(), position.maxPosition()));
         }
     }
 
     private void onConnection() {
-        state.put(new ConnectionView(
+        final AccountView owner = state.accountOf(connection.account());
+        owner.connection(new ConnectionView(
                 connection.account(),
                 connection.connectionId(),
                 connection.sessionId(),

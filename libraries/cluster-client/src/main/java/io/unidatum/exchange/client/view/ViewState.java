@@ -2,13 +2,10 @@ package io.unidatum.exchange.client.view;
 
 import io.unidatum.exchange.client.market.Book;
 import io.unidatum.exchange.client.market.BookBuilder;
-import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.protocol.OrderListing;
 import io.unidatum.exchange.protocol.Position;
-import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.WithdrawalState;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +37,8 @@ final class ViewState {
     final ClientIdIndex ordersByClientId = new ClientIdIndex();
     final TrailingTriggers trailing = new TrailingTriggers();
     final ShardedMap<AccountView> accounts = new ShardedMap<>();
-    private final long[] counts = new long[Resource.values().length];
-    Capacity capacity = Capacity.MAXIMUM;
-    Capacity reportedUsage = Capacity.NONE;
     FeeSchedule fees = new FeeSchedule();
-    boolean isInitialised;
     int encodingVersion = 1;
-    String clusterName = "";
     long sequence;
     long time;
 
@@ -77,12 +69,7 @@ final class ViewState {
         trailing.clear();
         accounts.clear();
         history.clear();
-        Arrays.fill(counts, 0);
-        capacity = Capacity.MAXIMUM;
-        reportedUsage = Capacity.NONE;
-        isInitialised = false;
         encodingVersion = 1;
-        clusterName = "";
         sequence = 0;
         time = 0;
         imageSequence = 0;
@@ -128,57 +115,28 @@ final class ViewState {
     }
 
     void put(final long apiKeyId, final SpendingView limit) {
-        if (spending.computeIfAbsent(apiKeyId, key -> new TreeMap<>()).put(limit.assetId(), limit) == null) {
-            count(Resource.SPENDING_LIMITS, 1);
-        }
-    }
-
-    void removeSpendingLimits(final long apiKeyId) {
-        final Map<Integer, SpendingView> removed = spending.remove(apiKeyId);
-        if (removed != null) {
-            count(Resource.SPENDING_LIMITS, -removed.size());
-        }
+        spending.computeIfAbsent(apiKeyId, key -> new TreeMap<>()).put(limit.assetId(), limit);
     }
 
     void put(final BalanceView balance) {
         final AccountView owner = accountOf(balance.account());
-        final BalanceView before = owner.balance(balance.assetId());
         owner.balance(balance);
-        count(Resource.BALANCES, Boolean.compare(!balance.isZero(), before != null && !before.isZero()));
         if (balance.isZero()) {
             history.add(ZERO_BALANCE_BYTES, () -> owner.forgetIfUnchanged(balance));
         }
     }
 
-    void put(final ConnectionView connection) {
-        final AccountView owner = accountOf(connection.account());
-        final int before = owner.connections().size();
-        owner.connection(connection);
-        count(Resource.CONNECTIONS, owner.connections().size() - before);
-    }
-
     void put(final WithdrawalView withdrawal) {
         final AccountView owner = accountOf(withdrawal.account());
-        final int before = owner.openWithdrawals().size();
         owner.withdrawal(withdrawal);
-        count(Resource.WITHDRAWALS, owner.openWithdrawals().size() - before);
         if (withdrawal.state() != WithdrawalState.HELD) {
             history.add(ENDED_WITHDRAWAL_BYTES, () -> owner.forgetEndedWithdrawal(withdrawal.withdrawalId()));
         }
     }
 
-    void put(final ProtectionView protection) {
-        final AccountView owner = accountOf(protection.account());
-        changeInInstrument(owner, protection.instrumentId(), () -> owner.protection(protection));
-    }
-
-    void put(final AccountView owner, final int instrumentId, final LimitsView limits) {
-        changeInInstrument(owner, instrumentId, () -> owner.limits(instrumentId, limits));
-    }
-
     void changePosition(final AccountView owner, final int instrumentId, final Consumer<Position> change) {
         final PositionView held = owner.positionOf(instrumentId);
-        changeInInstrument(owner, instrumentId, () -> change.accept(held.position()));
+        change.accept(held.position());
         if (held.position().isBlank()) {
             history.add(BLANK_POSITION_BYTES, () -> owner.forgetIfBlank(held));
         }
@@ -188,7 +146,6 @@ final class ViewState {
         orders.put(order.orderId(), order);
         ordersByClientId.add(order);
         accountOf(order.account()).open(order);
-        count(Resource.ORDERS, 1);
     }
 
     void addFill(final OrderView order, final FillView fill) {
@@ -210,7 +167,6 @@ final class ViewState {
     }
 
     void close(final OrderView order) {
-        count(Resource.ORDERS, -1);
         trailing.remove(order);
         final OrderCacheEntry entry = historyOf(order);
         history.touch(entry, entry.size());
@@ -235,25 +191,6 @@ final class ViewState {
                 leg.onLegEvicted(order);
             }
         }
-    }
-
-    long usage(final Resource resource) {
-        return switch (resource) {
-            case ACCOUNTS -> accounts.size();
-            case API_KEYS -> apiKeys.size();
-            case REQUESTS, DEPOSIT_IDS -> reportedUsage.get(resource);
-            default -> counts[resource.ordinal()];
-        };
-    }
-
-    private void changeInInstrument(final AccountView owner, final int instrumentId, final Runnable change) {
-        final boolean wasCounted = owner.hasStateIn(instrumentId);
-        change.run();
-        count(Resource.POSITIONS, Boolean.compare(owner.hasStateIn(instrumentId), wasCounted));
-    }
-
-    private void count(final Resource resource, final int change) {
-        counts[resource.ordinal()] += change;
     }
 
     private OrderCacheEntry historyOf(final OrderView order) {

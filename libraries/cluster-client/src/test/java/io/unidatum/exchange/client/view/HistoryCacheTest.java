@@ -9,7 +9,11 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Compares a view that has a small cache with one that never evicts, under random commands of every kind. */
@@ -41,8 +45,7 @@ class HistoryCacheTest {
             for (int i = 0; i < 6; i++) {
                 history.run(100);
                 view.forEachAccount(HistoryCacheTest::checkNoHistory);
-                assertThat(view.capacity()).isEqualTo(history.machine().capacity());
-                assertThat(live(view.usage())).isEqualTo(live(history.machine().usage()));
+                checkCounts(view, history.machine().usage());
             }
         });
     }
@@ -58,7 +61,7 @@ class HistoryCacheTest {
         FrameDelivery.snapshot(other.machine(), view);
 
         assertThat(ViewText.of(view)).isEqualTo(ViewText.of(expected));
-        assertThat(view.usage()).isEqualTo(other.machine().usage());
+        checkCounts(view, other.machine().usage());
         assertThat(view.accounts()).allMatch(account -> account.closedOrders().isEmpty());
     }
 
@@ -68,8 +71,29 @@ class HistoryCacheTest {
         return new RandomHistory(seed, EncodingVersions.LAST, events);
     }
 
-    private static Capacity live(final Capacity usage) {
-        return usage.with(Resource.REQUESTS, 0).with(Resource.DEPOSIT_IDS, 0);
+    private static void checkCounts(final ExchangeView view, final Capacity usage) {
+        assertThat((long) view.accounts().size()).isEqualTo(usage.get(Resource.ACCOUNTS));
+        assertThat((long) view.apiKeys().size()).isEqualTo(usage.get(Resource.API_KEYS));
+        assertThat(count(view, AccountView::openOrders)).isEqualTo(usage.get(Resource.ORDERS));
+        assertThat(count(view, AccountView::balances)).isEqualTo(usage.get(Resource.BALANCES));
+        assertThat(count(view, AccountView::connections)).isEqualTo(usage.get(Resource.CONNECTIONS));
+        assertThat(count(view, AccountView::openWithdrawals)).isEqualTo(usage.get(Resource.WITHDRAWALS));
+        assertThat(count(view, HistoryCacheTest::instrumentsWithState)).isEqualTo(usage.get(Resource.POSITIONS));
+        assertThat(view.apiKeys().stream()
+                        .mapToLong(key -> view.spendingLimits(key.apiKeyId()).size())
+                        .sum())
+                .isEqualTo(usage.get(Resource.SPENDING_LIMITS));
+    }
+
+    private static long count(final ExchangeView view, final Function<AccountView, Collection<?>> items) {
+        return view.accounts().stream().map(items).mapToLong(Collection::size).sum();
+    }
+
+    private static Set<Integer> instrumentsWithState(final AccountView account) {
+        final Set<Integer> ids = new HashSet<>(account.instrumentLimits().keySet());
+        ids.addAll(account.protections().keySet());
+        account.positions().forEach(held -> ids.add(held.instrumentId()));
+        return ids;
     }
 
     private static void checkNoHistory(final AccountView account) {

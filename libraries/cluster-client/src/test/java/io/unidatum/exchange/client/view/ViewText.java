@@ -15,7 +15,7 @@ public final class ViewText {
     /** Describes the view, with one line per item. */
     public static List<String> of(final ExchangeView view) {
         final List<String> lines = new ArrayList<>();
-        lines.add("sequence " + view.sequence() + " initialised " + view.isInitialised() + " " + view.clusterName());
+        lines.add("sequence " + view.sequence());
         view.assets().forEach(asset -> lines.add(asset.toString()));
         view.assets().forEach(asset -> lines.add("withdrawals " + view.withdrawalRules(asset.assetId())));
         view.feeTiers()
@@ -29,8 +29,8 @@ public final class ViewText {
             lines.add("instrument " + instrument.instrumentId() + " " + instrument.symbol() + " "
                     + instrument.baseAsset() + "/" + instrument.quoteAsset() + " tick " + instrument.tickSize()
                     + " lot " + instrument.lotSize() + " max " + instrument.maxOrderQuantity() + " band "
-                    + instrument.protectionBand() + " " + instrument.status() + " sequence "
-                    + instrument.instrumentSequence() + " last " + instrument.lastPrice() + " until "
+                    + instrument.protectionBand() + " " + instrument.status() + " last " + instrument.lastPrice()
+                    + " until "
                     + instrument.statusUntil() + " collar " + instrument.collar() + " halt "
                     + instrument.haltDuration() + " auction " + instrument.auctionDuration());
             lines.add("  " + instrument.compactSymbol() + " " + instrument.listing() + " opens " + instrument.opensAt()
@@ -49,8 +49,7 @@ public final class ViewText {
         }
         for (final AccountView account : view.accounts()) {
             lines.add("account " + account.account() + " " + account.status() + " tier " + account.feeTier()
-                    + " limits " + account.maxOpenOrders() + " " + account.maxOrdersPerSecond() + " sequence "
-                    + account.accountSequence());
+                    + " limits " + account.maxOpenOrders() + " " + account.maxOrdersPerSecond());
             lines.add("  " + account.name() + " of "
                     + account.firm().map(AccountView::account).toList() + " earned " + account.earnedTier() + " volume "
                     + account.volumeBefore(TradingVolume.day(view.time()) + 1) + " " + account.protections());
