@@ -11,8 +11,6 @@ import io.unidatum.exchange.sbe.order.ClusterTimeQueryDecoder;
 import io.unidatum.exchange.sbe.order.CommandGroupDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import java.nio.ByteOrder;
-import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * command until a response arrives or the deadline passes, and resends it after a leader change, a new session or a
  * lost response. This is safe because the cluster deduplicates by number or by request id.
  *
- * <p>With {@link ClusterClientContext#numbersCommands}, and from encoding version 11 on, commands take effect in the
- * order of their submission, whatever is resent.
+ * <p>With {@link ClusterClientContext#numbersCommands}, commands take effect in the order of their submission,
+ * whatever is resent.
  */
 public final class ClusterClient implements AutoCloseable {
     /** Maximum command length in bytes, including the SBE header. Sized for a mass quote; most need under 256. */
@@ -141,28 +139,6 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Submits commands to be sent in one message and returns a future for each outcome, as {@link #send} does.
-     *
-     * @param commands as for {@link #submitBatch}.
-     * @param length the total length in bytes.
-     * @param timeoutNs as for {@link #submit}.
-     * @return the future outcomes, in the order of the commands.
-     */
-    public List<CompletableFuture<CommandResult>> sendBatch(
-            final DirectBuffer commands, final int offset, final int length, final long timeoutNs) {
-        final FutureOutcome[] outcomes = new FutureOutcome[Batches.count(commands, offset, length)];
-        Arrays.setAll(outcomes, i -> new FutureOutcome());
-        if (!submitBatch(commands, offset, length, timeoutNs, outcomes)) {
-            final CommandFailure failure =
-                    submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED;
-            for (final FutureOutcome outcome : outcomes) {
-                outcome.onFailure(failure);
-            }
-        }
-        return Arrays.stream(outcomes).map(FutureOutcome::future).toList();
-    }
-
-    /**
      * Submits one command and returns its outcome as a future, which fails with {@link CommandFailedException}. The
      * future completes on the client's thread, so run slow dependent stages on another executor.
      *
@@ -173,10 +149,7 @@ public final class ClusterClient implements AutoCloseable {
     public CompletableFuture<CommandResult> send(
             final DirectBuffer command, final int offset, final int length, final long timeoutNs) {
         final FutureOutcome outcome = new FutureOutcome();
-        if (!submit(command, offset, length, timeoutNs, outcome)) {
-            outcome.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
-        }
-        return outcome.future();
+        return futureOf(outcome, submit(command, offset, length, timeoutNs, outcome));
     }
 
     /**
@@ -211,10 +184,7 @@ public final class ClusterClient implements AutoCloseable {
         final CommandEncoder query = newQuery();
         query.balancesQuery().cursor(cursor);
         final FutureBalances response = new FutureBalances();
-        if (!submit(query.buffer(), 0, query.length(), timeoutNs, response)) {
-            response.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
-        }
-        return response.future();
+        return futureOf(response, submit(query.buffer(), 0, query.length(), timeoutNs, response));
     }
 
     /**
@@ -227,10 +197,7 @@ public final class ClusterClient implements AutoCloseable {
     public CompletableFuture<OrderVerdict> test(
             final DirectBuffer test, final int offset, final int length, final long timeoutNs) {
         final FutureVerdict verdict = new FutureVerdict();
-        if (!submit(test, offset, length, timeoutNs, verdict)) {
-            verdict.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
-        }
-        return verdict.future();
+        return futureOf(verdict, submit(test, offset, length, timeoutNs, verdict));
     }
 
     /**
@@ -246,10 +213,8 @@ public final class ClusterClient implements AutoCloseable {
         query.clusterTimeQuery();
         final FutureJournalEnd response = new FutureJournalEnd();
         final long deadlineNs = System.nanoTime() + Math.min(timeoutNs, MAX_TIMEOUT_NS);
-        if (!wakeIfSubmitted(submissions.submit(query.buffer(), 0, query.length(), deadlineNs, response))) {
-            response.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
-        }
-        return response.future();
+        final boolean isSubmitted = submissions.submit(query.buffer(), 0, query.length(), deadlineNs, response);
+        return futureOf(response, wakeIfSubmitted(isSubmitted));
     }
 
     /**
@@ -325,6 +290,13 @@ public final class ClusterClient implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.close(runner);
+    }
+
+    private <T> CompletableFuture<T> futureOf(final FutureResponse<T> response, final boolean isSubmitted) {
+        if (!isSubmitted) {
+            response.onFailure(submissions.isClosed() ? CommandFailure.UNAVAILABLE : CommandFailure.BACK_PRESSURED);
+        }
+        return response.future;
     }
 
     private boolean wakeIfSubmitted(final boolean isSubmitted) {

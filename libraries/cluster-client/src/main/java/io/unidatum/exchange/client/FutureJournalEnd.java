@@ -1,16 +1,9 @@
 package io.unidatum.exchange.client;
 
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
-import java.util.concurrent.CompletableFuture;
 
 /** Completes a future with the response to a journal end query. */
-final class FutureJournalEnd implements CommandListener {
-    private final CompletableFuture<Long> future = new CompletableFuture<>();
-
-    CompletableFuture<Long> future() {
-        return future;
-    }
-
+final class FutureJournalEnd extends FutureResponse<Long> {
     void onEnd(final long lastSequence) {
         future.complete(lastSequence);
     }
@@ -20,10 +13,5 @@ final class FutureJournalEnd implements CommandListener {
     public void onOutcome(final CommandOutcomeDecoder outcome) {
         future.completeExceptionally(
                 new IllegalStateException("the cluster rejected the journal end query: " + outcome.rejectReason()));
-    }
-
-    @Override
-    public void onFailure(final CommandFailure failure) {
-        future.completeExceptionally(new CommandFailedException(failure));
     }
 }

@@ -302,9 +302,11 @@ class ClusterClientTest {
     }
 
     private static List<CommandResult> sendBatch(final ClusterClient client, final UnsafeBuffer batch) {
-        return client.sendBatch(batch, 0, batch.capacity(), TIMEOUT_NS).stream()
-                .map(CompletableFuture::join)
-                .toList();
+        final FutureOutcome[] outcomes = new FutureOutcome[Batches.count(batch, 0, batch.capacity())];
+        Arrays.setAll(outcomes, i -> new FutureOutcome());
+        assertThat(client.submitBatch(batch, 0, batch.capacity(), TIMEOUT_NS, outcomes))
+                .isTrue();
+        return Arrays.stream(outcomes).map(outcome -> outcome.future.join()).toList();
     }
 
     private static CommandResult call(final ClusterClient client, final TestCommands.Command command) {
