@@ -4,8 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,29 +13,18 @@ import java.util.stream.Stream;
 
 /**
  * Records the processes of a data folder's exchange, so that later commands can find them. Each line holds a process's
- * name, pid and start time, or only the name if the process has died. Every write replaces the file atomically.
- * Thread safe.
+ * name, pid and start time, or only the name if the process has died.
+ *
+ * @param entries the listed processes that have a pid, by name.
+ * @param dead the names of the processes that have died.
  */
-public final class PidFile {
+public record PidFile(Map<String, ProcessIdentity> entries, Set<String> dead) {
     /** Name under which the launcher itself is listed. */
     public static final String LAUNCHER = "run";
 
-    private final Path file;
-    private final Map<String, ProcessIdentity> entries = new LinkedHashMap<>();
-    private final Set<String> dead = new LinkedHashSet<>();
-
-    private PidFile(final Path file) {
-        this.file = file;
-    }
-
-    /** Creates an empty list. The file is not written until the first change. */
-    public static PidFile begin(final Path file) {
-        return new PidFile(file);
-    }
-
     /** Reads the file, skipping malformed lines. A missing file yields an empty list. */
     public static PidFile read(final Path file) {
-        final PidFile pids = new PidFile(file);
+        final PidFile pids = new PidFile(new LinkedHashMap<>(), new LinkedHashSet<>());
         if (!Files.exists(file)) {
             return pids;
         }
@@ -56,64 +43,15 @@ public final class PidFile {
         return pids;
     }
 
-    /** Adds a process, replacing any entry of the same name. The name must not contain spaces. */
-    public synchronized void put(final String name, final ProcessIdentity identity) {
-        entries.put(name, identity);
-        dead.remove(name);
-        write();
-    }
-
-    /** Keeps only the name of a process that should be running. */
-    public synchronized void markDead(final String name) {
-        entries.remove(name);
-        dead.add(name);
-        write();
-    }
-
-    /** Removes a process from the list. */
-    public synchronized void remove(final String name) {
-        if (entries.remove(name) != null || dead.remove(name)) {
-            write();
-        }
-    }
-
     /** Returns the names of all listed processes, including the dead ones. */
-    public synchronized List<String> names() {
+    public List<String> names() {
         return Stream.concat(entries.keySet().stream(), dead.stream()).toList();
-    }
-
-    /** A copy of the listed processes that have a pid, by name. */
-    public synchronized Map<String, ProcessIdentity> entries() {
-        return new LinkedHashMap<>(entries);
     }
 
     /** A copy of the listed processes that are alive, by name. */
     public Map<String, ProcessIdentity> liveProcesses() {
-        final Map<String, ProcessIdentity> living = entries();
+        final Map<String, ProcessIdentity> living = new LinkedHashMap<>(entries);
         living.values().removeIf(identity -> !identity.isAlive());
         return living;
-    }
-
-    public synchronized void delete() {
-        entries.clear();
-        dead.clear();
-        try {
-            Files.deleteIfExists(file);
-        } catch (final IOException ex) {
-            throw new UserError("the file " + file + " cannot be removed");
-        }
-    }
-
-    private void write() {
-        final List<String> lines = new ArrayList<>();
-        entries.forEach((name, identity) -> lines.add(name + " " + identity.pid() + " " + identity.start()));
-        lines.addAll(dead);
-        final Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try {
-            Files.write(temporary, lines);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (final IOException ex) {
-            throw new UserError("the file " + file + " cannot be written");
-        }
     }
 }

@@ -1,16 +1,13 @@
 package io.unidatum.exchange.cli.running;
 
-import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Stores the settings of a running exchange in its data folder, so that other commands can connect to it. */
+/** Reads the settings that a running exchange has stored in its data folder, so that commands can connect to it. */
 public final class RunningSettings {
     private RunningSettings() {}
 
@@ -32,28 +29,5 @@ public final class RunningSettings {
             return source;
         }
         return source.withRunning(values);
-    }
-
-    /** Writes the settings at start-up. They must not include secrets. */
-    public static void write(final LocalDataFolder folder, final Map<String, String> settings) {
-        try {
-            Files.writeString(
-                    folder.settings(),
-                    new TreeMap<>(settings)
-                            .entrySet().stream()
-                                    .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
-                                    .collect(Collectors.joining()));
-        } catch (final IOException ex) {
-            throw new UserError("the file " + folder.settings() + " cannot be written");
-        }
-    }
-
-    /** Deletes the settings file after the exchange has stopped. */
-    public static void delete(final LocalDataFolder folder) {
-        try {
-            Files.deleteIfExists(folder.settings());
-        } catch (final IOException ex) {
-            throw new UserError("the file " + folder.settings() + " cannot be removed");
-        }
     }
 }

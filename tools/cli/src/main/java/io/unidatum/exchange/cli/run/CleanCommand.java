@@ -40,7 +40,7 @@ public final class CleanCommand extends DataCommand {
                     + "the operator's key. If you want that: make -f "
                     + "Makefile.exchange clean ERASE=production");
         }
-        folder.erase();
+        new RunFolder(folder).erase();
         out().println("Erased " + folder.root());
         return 0;
     }

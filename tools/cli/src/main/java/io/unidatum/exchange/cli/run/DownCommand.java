@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
-import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.settings.DataCommand;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.PrintWriter;
@@ -41,8 +40,8 @@ public final class DownCommand extends DataCommand implements UsesRunningSetting
         }
         leftovers.end(Duration.ofSeconds(run.stopTimeoutSeconds));
         if (launcher == null) {
-            RunningSettings.delete(folder);
-            pids.delete();
+            new RunFolder(folder).deleteSettings();
+            PidFileWriter.begin(folder.pidFile()).delete();
         }
         out.println("The exchange has stopped.");
         return 0;

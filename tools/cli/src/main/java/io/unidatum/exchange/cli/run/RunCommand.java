@@ -7,7 +7,6 @@ import io.unidatum.exchange.cli.demo.SimulatedTraders;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
-import io.unidatum.exchange.cli.running.RunningSettings;
 import io.unidatum.exchange.cli.settings.ReportsSettings;
 import io.unidatum.exchange.cli.settings.SettingCheck;
 import io.unidatum.exchange.cli.settings.SettingSource;
@@ -67,8 +66,9 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final LocalDataFolder folder = new LocalDataFolder(options.data.dataDir());
         source.warnings().forEach(warning -> console.line("Warning: " + warning));
         FreeSpace.of(folder.root()).check("DATA_DIR", FreeSpace.MINIMUM_DATA_MIB, console::line);
-        folder.create();
-        final FileLock lock = folder.lock().orElseThrow(() -> alreadyRunning(folder));
+        final RunFolder files = new RunFolder(folder);
+        files.create();
+        final FileLock lock = files.lock().orElseThrow(() -> alreadyRunning(folder));
         if (backup == null) {
             RunRestore.requireFinished(folder);
         }
@@ -81,15 +81,15 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         final LocalExchange exchange = new LocalExchange(options, given, folder, aeronFolder);
         checkSettings(exchange);
 
-        final PidFile left = PidFile.read(folder.pidFile());
+        final PidFileWriter left = PidFileWriter.resume(folder.pidFile());
         left.put(PidFile.LAUNCHER, ProcessIdentity.current());
-        new Leftovers(left, console::line).end(stopTimeout());
+        new Leftovers(left.listed(), console::line).end(stopTimeout());
         exchange.checkPorts();
         final RunSecrets secrets = RunSecrets.prepare(options, exchange);
 
-        final PidFile pids = PidFile.begin(folder.pidFile());
+        final PidFileWriter pids = PidFileWriter.begin(folder.pidFile());
         pids.put(PidFile.LAUNCHER, ProcessIdentity.current());
-        RunningSettings.write(folder, exchange.settings());
+        files.writeSettings(exchange.settings());
         final Supervisor supervisor = new Supervisor(
                 pids,
                 console::event,
@@ -147,12 +147,15 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
     }
 
     private void stop(
-            final RunConsole console, final SimulatedTraders traders, final Supervisor supervisor, final PidFile pids) {
+            final RunConsole console,
+            final SimulatedTraders traders,
+            final Supervisor supervisor,
+            final PidFileWriter pids) {
         console.line("");
         console.line("Stopping the exchange");
         traders.close();
         supervisor.stop(stopTimeout());
-        RunningSettings.delete(new LocalDataFolder(options.data.dataDir()));
+        new RunFolder(new LocalDataFolder(options.data.dataDir())).deleteSettings();
         pids.delete();
         console.line("The exchange has stopped. Its state is in " + options.data.dataDir());
     }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import io.unidatum.exchange.cli.settings.HeapSettings;
 import io.unidatum.exchange.runtime.Daemons;
@@ -32,7 +31,7 @@ public final class Supervisor implements AutoCloseable {
 
     private final Map<String, ManagedProcess> processes = new LinkedHashMap<>();
     private final ScheduledExecutorService executor;
-    private final PidFile pids;
+    private final PidFileWriter pids;
     private final Consumer<String> console;
     private final boolean restart;
     private final Duration backoff;
@@ -46,7 +45,7 @@ public final class Supervisor implements AutoCloseable {
      * @param backoff the delay before the first restart.
      */
     public Supervisor(
-            final PidFile pids,
+            final PidFileWriter pids,
             final Consumer<String> console,
             final boolean restart,
             final Duration backoff,

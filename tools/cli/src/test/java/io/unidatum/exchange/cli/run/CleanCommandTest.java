@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
-import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +18,8 @@ class CleanCommandTest {
     @Test
     void shouldRefuseToEraseWhileTheExchangeRuns() {
         final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
-        folder.create();
-        PidFile.begin(folder.pidFile()).put("node-0", ProcessIdentity.current());
+        new RunFolder(folder).create();
+        PidFileWriter.begin(folder.pidFile()).put("node-0", ProcessIdentity.current());
 
         final int exit =
                 ExchangeCommand.execute(Map.of("DATA_DIR", folder.root().toString()), "clean");
@@ -32,7 +31,7 @@ class CleanCommandTest {
     @Test
     void shouldRequireTheProductionFlagToEraseAnExchangeWithoutTestAccounts() throws Exception {
         final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
-        folder.create();
+        new RunFolder(folder).create();
         Files.writeString(folder.bootstrapMark(), "1 ab cd ef 01 false\n");
         final Map<String, String> settings = Map.of("DATA_DIR", folder.root().toString());
 

@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.cli.running.PidFile;
 import io.unidatum.exchange.cli.running.ProcessIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,13 +28,13 @@ class LeftoversTest {
         final Process stubborn = start("sh", "-c", "trap '' TERM; echo ready; while true; do sleep 0.1; done");
         stubborn.inputReader().readLine();
         final Process stranger = sleeper();
-        final PidFile pids = PidFile.begin(folder.resolve("pids"));
+        final PidFileWriter pids = PidFileWriter.begin(folder.resolve("pids"));
         pids.put("gateway", ProcessIdentity.of(left.pid()).orElseThrow());
         pids.put("node-0", ProcessIdentity.of(stubborn.pid()).orElseThrow());
         pids.put("node-1", new ProcessIdentity(stranger.pid(), "another start"));
         final List<String> told = new ArrayList<>();
 
-        new Leftovers(pids, told::add).end(Duration.ofMillis(500));
+        new Leftovers(pids.listed(), told::add).end(Duration.ofMillis(500));
 
         assertThat(left.waitFor(10, java.util.concurrent.TimeUnit.SECONDS)).isTrue();
         assertThat(stubborn.waitFor(10, java.util.concurrent.TimeUnit.SECONDS)).isTrue();
@@ -51,10 +50,10 @@ class LeftoversTest {
         final ProcessIdentity child = ProcessIdentity.of(
                         Long.parseLong(parent.inputReader().readLine()))
                 .orElseThrow();
-        final PidFile pids = PidFile.begin(folder.resolve("pids"));
+        final PidFileWriter pids = PidFileWriter.begin(folder.resolve("pids"));
         pids.put("postgres", ProcessIdentity.of(parent.pid()).orElseThrow());
 
-        new Leftovers(pids, line -> {}).end(Duration.ofMillis(100));
+        new Leftovers(pids.listed(), line -> {}).end(Duration.ofMillis(100));
 
         assertThat(child.isAlive()).isFalse();
     }

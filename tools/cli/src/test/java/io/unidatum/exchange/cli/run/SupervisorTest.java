@@ -27,12 +27,12 @@ class SupervisorTest {
     private Path folder;
 
     private final List<String> told = new CopyOnWriteArrayList<>();
-    private PidFile pids;
+    private PidFileWriter pids;
     private Supervisor supervisor;
 
     @BeforeEach
     void begin() {
-        pids = PidFile.begin(folder.resolve("pids"));
+        pids = PidFileWriter.begin(folder.resolve("pids"));
         supervisor = new Supervisor(pids, told::add, true, Duration.ofSeconds(1), Duration.ofSeconds(60));
     }
 
@@ -44,12 +44,12 @@ class SupervisorTest {
     @Test
     void shouldStartAProcessAgainThatDied() {
         supervisor.start(spec("worker", 1, "exec sleep 600", () -> true));
-        final ProcessIdentity first = pids.entries().get("worker");
+        final ProcessIdentity first = pids.listed().entries().get("worker");
 
         first.handle().orElseThrow().destroyForcibly();
 
         await().atMost(TIMEOUT).until(() -> {
-            final ProcessIdentity now = pids.entries().get("worker");
+            final ProcessIdentity now = pids.listed().entries().get("worker");
             return now != null && !now.equals(first) && now.isAlive() && told.size() > 1;
         });
         assertThat(told)
@@ -91,7 +91,7 @@ class SupervisorTest {
 
         await().atMost(TIMEOUT).until(() -> !told.isEmpty());
         assertThat(told.get(0)).startsWith("worker stopped (exit code 0); it is not restarted (RESTART=false)");
-        assertThat(pids.entries()).doesNotContainKey("worker");
+        assertThat(pids.listed().entries()).doesNotContainKey("worker");
         assertThat(PidFile.read(folder.resolve("pids")).names()).containsExactly("worker");
         without.close();
     }
@@ -109,14 +109,14 @@ class SupervisorTest {
             final long deadlineNs = deadline();
             supervisor.awaitReady(name, () -> System.nanoTime() > deadlineNs);
         }
-        final Map<String, ProcessIdentity> processes = pids.entries();
+        final Map<String, ProcessIdentity> processes = pids.listed().entries();
 
         supervisor.stop(Duration.ofSeconds(2));
 
         assertThat(Files.readAllLines(order)).containsExactly("first", "second");
         assertThat(told).containsExactly("stubborn does not stop and is killed");
         assertThat(processes.values()).noneMatch(ProcessIdentity::isAlive);
-        assertThat(pids.entries()).isEmpty();
+        assertThat(pids.listed().entries()).isEmpty();
         assertThatThrownBy(() -> supervisor.start(spec("late", 1, "sleep 1", () -> true)))
                 .isInstanceOf(UserError.class);
     }
@@ -125,18 +125,18 @@ class SupervisorTest {
     @Slow
     void shouldStartAgainAndStopWithoutAListThatCanBeWritten() throws Exception {
         final Path gone = Files.createDirectory(folder.resolve("gone"));
-        final PidFile list = PidFile.begin(gone.resolve("pids"));
+        final PidFileWriter list = PidFileWriter.begin(gone.resolve("pids"));
         try (Supervisor listless =
                 new Supervisor(list, told::add, true, Duration.ofSeconds(1), Duration.ofSeconds(60))) {
             listless.start(spec("one", 1, "exec sleep 600", () -> true));
             listless.start(spec("two", 2, "exec sleep 600", () -> true));
-            final ProcessIdentity first = list.entries().get("one");
+            final ProcessIdentity first = list.listed().entries().get("one");
             Files.delete(gone.resolve("pids"));
             Files.delete(gone);
 
             first.handle().orElseThrow().destroyForcibly();
             await().atMost(TIMEOUT).until(() -> told.contains("one was restarted"));
-            final Map<String, ProcessIdentity> processes = list.entries();
+            final Map<String, ProcessIdentity> processes = list.listed().entries();
             listless.stop(Duration.ofSeconds(5));
 
             assertThat(processes).containsOnlyKeys("one", "two").doesNotContainValue(first);

@@ -1,7 +1,9 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.cli.running.PidFile;
+import io.unidatum.exchange.cli.running.ProcessIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +48,7 @@ class ProcessListTest {
     @Test
     void shouldReadBackTheListedProcesses() throws Exception {
         final Path file = folder.resolve("pids");
-        final PidFile pids = PidFile.begin(file);
+        final PidFileWriter pids = PidFileWriter.begin(file);
         final ProcessIdentity gateway = ProcessIdentity.of(sleeper().pid()).orElseThrow();
         pids.put("run", ProcessIdentity.current());
         pids.put("gateway", gateway);

@@ -1,15 +1,16 @@
-package io.unidatum.exchange.cli.running;
+package io.unidatum.exchange.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LocalDataFolderTest {
+class RunFolderTest {
     @TempDir
     private Path temporary;
 
@@ -17,7 +18,7 @@ class LocalDataFolderTest {
     void shouldNameTheSettingToChangeWhenTheFolderCannotBeWritten() throws Exception {
         final Path file = Files.createFile(temporary.resolve("file"));
 
-        assertThatThrownBy(() -> new LocalDataFolder(file.resolve("data")).create())
+        assertThatThrownBy(() -> folderAt(file.resolve("data")).create())
                 .isInstanceOf(UserError.class)
                 .hasMessage("DATA_DIR=" + file.resolve("data") + " cannot be written: set DATA_DIR to another folder");
     }
@@ -26,7 +27,7 @@ class LocalDataFolderTest {
     void shouldRefuseAFolderThatContainsOtherFiles() throws Exception {
         Files.createFile(temporary.resolve("thesis.txt"));
 
-        assertThatThrownBy(() -> new LocalDataFolder(temporary).create())
+        assertThatThrownBy(() -> folderAt(temporary).create())
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("holds other files");
     }
@@ -34,7 +35,7 @@ class LocalDataFolderTest {
     @Test
     void shouldSayHowToRunRestoredNodes() throws Exception {
         Files.createDirectory(temporary.resolve("node-0"));
-        final LocalDataFolder folder = new LocalDataFolder(temporary);
+        final RunFolder folder = folderAt(temporary);
 
         assertThatThrownBy(folder::create)
                 .isInstanceOf(UserError.class)
@@ -42,12 +43,12 @@ class LocalDataFolderTest {
         Files.createFile(temporary.resolve(".exchange-data"));
         folder.create();
 
-        assertThat(folder.logs()).isDirectory();
+        assertThat(folder.folder().logs()).isDirectory();
     }
 
     @Test
     void shouldAllowOneLockHolderAtATime() throws Exception {
-        final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
+        final RunFolder folder = folderAt(temporary.resolve("data"));
         folder.create();
         final var lock = folder.lock();
 
@@ -62,16 +63,20 @@ class LocalDataFolderTest {
     @Test
     void shouldEraseOnlyAMarkedDataFolder() throws Exception {
         final Path kept = Files.createFile(temporary.resolve("kept"));
-        final LocalDataFolder folder = new LocalDataFolder(temporary.resolve("data"));
+        final RunFolder folder = folderAt(temporary.resolve("data"));
         folder.create();
-        Files.writeString(folder.logs().resolve("node-0.log"), "x");
-        Files.createSymbolicLink(folder.logs().resolve("link"), kept);
+        Files.writeString(folder.folder().logs().resolve("node-0.log"), "x");
+        Files.createSymbolicLink(folder.folder().logs().resolve("link"), kept);
         folder.create();
 
-        assertThatThrownBy(() -> new LocalDataFolder(temporary).erase()).isInstanceOf(UserError.class);
+        assertThatThrownBy(() -> folderAt(temporary).erase()).isInstanceOf(UserError.class);
         folder.erase();
 
-        assertThat(folder.root()).doesNotExist();
+        assertThat(folder.folder().root()).doesNotExist();
         assertThat(kept).exists();
+    }
+
+    private static RunFolder folderAt(final Path root) {
+        return new RunFolder(new LocalDataFolder(root));
     }
 }
