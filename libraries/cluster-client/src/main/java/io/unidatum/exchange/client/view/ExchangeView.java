@@ -97,18 +97,6 @@ public final class ExchangeView implements JournalHandler, SnapshotMessageHandle
             final int blockLength,
             final int version) {
         state.books.onEvent(time, templateId, buffer, offset, blockLength, version);
-        onEventWithoutBook(sequence, time, templateId, buffer, offset, blockLength, version);
-    }
-
-    /** Applies an event to everything but the books, which accept their events only without gaps. */
-    void onEventWithoutBook(
-            final long sequence,
-            final long time,
-            final int templateId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int blockLength,
-            final int version) {
         betweenCommands = false;
         events.onEvent(sequence, time, templateId, buffer, offset, blockLength, version);
         state.time = time;

@@ -20,7 +20,6 @@ public final class ShardedMap<V> {
     private static final int INITIAL_CAPACITY = 8;
 
     private final List<Long2ObjectHashMap<V>> shards = new ArrayList<>(Collections.nCopies(SHARDS, null));
-    private int size;
 
     /** Returns the key's value, or null if it has none. */
     public V get(final long key) {
@@ -34,22 +33,14 @@ public final class ShardedMap<V> {
         if (shards.get(index) == null) {
             shards.set(index, new Long2ObjectHashMap<>(INITIAL_CAPACITY, Hashing.DEFAULT_LOAD_FACTOR, false));
         }
-        final V previous = shards.get(index).put(key, value);
-        if (previous == null) {
-            size++;
-        }
-        return previous;
+        return shards.get(index).put(key, value);
     }
 
     void remove(final long key) {
         final Long2ObjectHashMap<V> shard = shards.get(indexOf(key));
-        if (shard != null && shard.remove(key) != null) {
-            size--;
+        if (shard != null) {
+            shard.remove(key);
         }
-    }
-
-    int size() {
-        return size;
     }
 
     /** Returns the values in no particular order. */
@@ -60,7 +51,6 @@ public final class ShardedMap<V> {
     /** Removes all entries and releases their memory. */
     void clear() {
         Collections.fill(shards, null);
-        size = 0;
     }
 
     private static int indexOf(final long key) {
