@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
 import io.unidatum.exchange.client.journal.JournalReaderContext;
 import io.unidatum.exchange.client.journal.StateImage;
-import io.unidatum.exchange.client.journal.StateImageContext;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.ViewText;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -236,7 +236,7 @@ class ClusterClientTest {
             operator.requestSnapshot(TIMEOUT_NS).get();
             final ExchangeView view = new ExchangeView();
             final Optional<JournalPoint> point = await().until(
-                            () -> StateImage.load(imageContext(), view),
+                            () -> StateImage.load(journal(), view),
                             image -> image.isPresent() && image.get().sequence() >= before.lastSequence());
             final long imageSequence = point.orElseThrow().sequence();
             assertThat(view.sequence()).isEqualTo(imageSequence);
@@ -267,11 +267,8 @@ class ClusterClientTest {
         }
     }
 
-    private static StateImageContext imageContext() {
-        final StateImageContext ctx = new StateImageContext();
-        ctx.members = cluster.members();
-        ctx.aeronDirectoryName = driver.aeronDirectoryName();
-        return ctx;
+    private static JournalAccess journal() {
+        return new JournalAccess(cluster.members(), driver.aeronDirectoryName(), "127.0.0.1");
     }
 
     private static ClusterClientContext context(final ExchangeTestCluster target, final Ed25519Key key) {

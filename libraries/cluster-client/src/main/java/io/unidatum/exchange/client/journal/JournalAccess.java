@@ -10,15 +10,6 @@ import java.util.List;
  * @param replayHost the local host name or address to which archives send responses and replays.
  */
 public record JournalAccess(List<MemberEndpoints> members, String aeronDirectoryName, String replayHost) {
-    /** Creates the configuration for {@link StateImage#load}. */
-    public StateImageContext imageContext() {
-        final StateImageContext context = new StateImageContext();
-        context.members = members;
-        context.aeronDirectoryName = aeronDirectoryName;
-        context.replayHost = replayHost;
-        return context;
-    }
-
     /** Creates the configuration for a {@link JournalReader} that starts after the given point. */
     public JournalReaderContext readerContext(final JournalPoint startAfter, final JournalHandler handler) {
         final JournalReaderContext context = new JournalReaderContext();

@@ -35,7 +35,7 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Deque<Recording> recordings = new ArrayDeque<>();
-    private final StateImageContext ctx;
+    private final long timeoutNs;
     private final MemberEndpoints member;
     private final Aeron aeron;
     private final ArchiveSession session;
@@ -47,12 +47,12 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     private String responseMessage;
     private RuntimeException failure;
 
-    SnapshotArchive(final StateImageContext ctx, final MemberEndpoints member, final Aeron aeron) {
-        this.ctx = ctx;
+    SnapshotArchive(final Aeron aeron, final MemberEndpoints member, final String replayHost, final long timeoutNs) {
+        this.timeoutNs = timeoutNs;
         this.member = member;
         this.aeron = aeron;
-        this.stream = new ReplayStream(aeron, ctx.replayHost);
-        this.session = new ArchiveSession(aeron, member, ctx.replayHost, ctx.timeoutNs, this);
+        this.stream = new ReplayStream(aeron, replayHost);
+        this.session = new ArchiveSession(aeron, member, replayHost, timeoutNs, this);
     }
 
     MemberEndpoints member() {
@@ -147,7 +147,7 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
                 }
             }
         });
-        final StallTimer timer = new StallTimer(ctx.timeoutNs, System.nanoTime());
+        final StallTimer timer = new StallTimer(timeoutNs, System.nanoTime());
         while (!isRead(reader, headerOnly)) {
             final boolean isOver = image.position() >= stopPosition || image.isClosed();
             aeron.conductorAgentInvoker().invoke();
@@ -192,7 +192,7 @@ final class SnapshotArchive implements ArchiveSession.Listener, AutoCloseable {
     }
 
     private void await(final String what, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + ctx.timeoutNs;
+        final long deadlineNs = System.nanoTime() + timeoutNs;
         while (!condition.getAsBoolean()) {
             aeron.conductorAgentInvoker().invoke();
             session.poll();

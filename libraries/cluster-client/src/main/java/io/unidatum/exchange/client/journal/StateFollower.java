@@ -106,7 +106,7 @@ public final class StateFollower implements Agent, AutoCloseable {
     private int load() {
         try {
             final JournalPoint snapshot =
-                    StateImage.load(journal.imageContext(), state.reset()).orElse(JournalPoint.START);
+                    StateImage.load(journal, state.reset()).orElse(JournalPoint.START);
             final JournalPoint start = state.onLoaded(snapshot);
             final JournalReaderContext ctx = journal.readerContext(start, state.journalHandler());
             ctx.feeds = feeds;

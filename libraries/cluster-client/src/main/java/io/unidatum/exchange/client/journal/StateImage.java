@@ -2,10 +2,12 @@ package io.unidatum.exchange.client.journal;
 
 import io.aeron.Aeron;
 import io.unidatum.exchange.protocol.MemberEndpoints;
+import io.unidatum.exchange.runtime.settings.Checks;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -19,6 +21,9 @@ public final class StateImage {
     private static final Logger LOG = LoggerFactory.getLogger(StateImage.class);
     private static final SnapshotMessageHandler NO_OP_HANDLER =
             (templateId, buffer, offset, blockLength, version) -> {};
+
+    /** Timeout for a response or a stalled replay, after which the next member is tried. */
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** Time to wait for the other members after the first one has connected. */
     private static final long CONNECT_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -69,19 +74,25 @@ public final class StateImage {
      * @throws IllegalStateException if no archive is reachable, or the last one fails during the load.
      * @throws RuntimeException if the handler throws.
      */
-    public static Optional<JournalPoint> load(final StateImageContext ctx, final SnapshotMessageHandler handler) {
-        ctx.conclude();
+    public static Optional<JournalPoint> load(final JournalAccess journal, final SnapshotMessageHandler handler) {
+        return load(journal, TIMEOUT_NS, handler);
+    }
+
+    static Optional<JournalPoint> load(
+            final JournalAccess journal, final long timeoutNs, final SnapshotMessageHandler handler) {
+        Objects.requireNonNull(journal.aeronDirectoryName(), "aeronDirectoryName");
+        Checks.check(!journal.members().isEmpty(), "a cluster has at least one member");
         final List<SnapshotArchive> archives = new ArrayList<>();
         try (Aeron aeron = Aeron.connect(new Aeron.Context()
                 .epochClock(ProcessClock.INSTANCE)
-                .aeronDirectoryName(ctx.aeronDirectoryName)
+                .aeronDirectoryName(journal.aeronDirectoryName())
                 .clientName("state-image")
                 .useConductorAgentInvoker(true)
                 .subscriberErrorHandler(ex -> LOG.warn("action=state-image-aeron", ex))
                 .errorHandler(ex -> LOG.warn("action=state-image-aeron", ex)))) {
             try {
                 final List<Source> sources = new ArrayList<>();
-                for (final SnapshotArchive archive : connect(ctx, aeron, archives)) {
+                for (final SnapshotArchive archive : connect(journal, timeoutNs, aeron, archives)) {
                     try {
                         sources.add(new Source(archive));
                     } catch (final RuntimeException ex) {
@@ -149,14 +160,17 @@ public final class StateImage {
     }
 
     private static List<SnapshotArchive> connect(
-            final StateImageContext ctx, final Aeron aeron, final List<SnapshotArchive> archives) {
-        for (final MemberEndpoints member : ctx.members) {
-            archives.add(new SnapshotArchive(ctx, member, aeron));
+            final JournalAccess journal,
+            final long timeoutNs,
+            final Aeron aeron,
+            final List<SnapshotArchive> archives) {
+        for (final MemberEndpoints member : journal.members()) {
+            archives.add(new SnapshotArchive(aeron, member, journal.replayHost(), timeoutNs));
         }
         final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         final List<SnapshotArchive> waiting = new ArrayList<>(archives);
         final List<SnapshotArchive> connected = new ArrayList<>();
-        long deadlineNs = System.nanoTime() + ctx.timeoutNs;
+        long deadlineNs = System.nanoTime() + timeoutNs;
         while (!waiting.isEmpty() && System.nanoTime() - deadlineNs < 0) {
             aeron.conductorAgentInvoker().invoke();
             for (int i = waiting.size() - 1; i >= 0; i--) {

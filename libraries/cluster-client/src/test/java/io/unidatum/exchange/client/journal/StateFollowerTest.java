@@ -146,9 +146,8 @@ class StateFollowerTest {
                 .messages()
                 .forEach(message -> member.offer(publication, message, 0, message.capacity()));
         member.finish(publication);
-        ExchangeTestCluster.await(
-                "the end of the recording", () -> StateImage.load(access().imageContext(), new ExchangeView())
-                        .equals(Optional.of(point)));
+        ExchangeTestCluster.await("the end of the recording", () -> StateImage.load(access(), new ExchangeView())
+                .equals(Optional.of(point)));
     }
 
     private final class RecordedState implements FollowedState {

@@ -48,7 +48,7 @@ class StateImageTest {
         record(member(0), OLD, "OLD");
         record(member(1), OLD, "OLD");
         record(members.get(1), NEW, "NEW");
-        assertThat(StateImage.load(context(), view)).contains(NEW);
+        assertThat(StateImage.load(journal(), view)).contains(NEW);
         assertThat(view.sequence()).isEqualTo(20);
         assertThat(view.asset(1).name()).isEqualTo("NEW");
     }
@@ -62,7 +62,7 @@ class StateImageTest {
             member.offer(publication, message, 0, message.capacity());
         }
 
-        assertThat(StateImage.load(context(), view)).contains(OLD);
+        assertThat(StateImage.load(journal(), view)).contains(OLD);
     }
 
     @Test
@@ -78,8 +78,7 @@ class StateImageTest {
         record(member, cutOff);
         record(member, List.of());
 
-        final StateImageContext withOneDown = context();
-        withOneDown.members = endpoints;
+        final JournalAccess withOneDown = journal(endpoints);
         assertThat(StateImage.load(withOneDown, view)).contains(OLD);
         assertThat(view.sequence()).isEqualTo(10);
         assertThat(view.assets()).hasSize(1);
@@ -92,7 +91,7 @@ class StateImageTest {
         cutOff.remove(cutOff.size() - 1);
         record(member(0), cutOff);
 
-        assertThat(StateImage.load(context(), view)).isEmpty();
+        assertThat(StateImage.load(journal(), view)).isEmpty();
         assertThat(view.sequence()).isZero();
         assertThat(view.assets()).isEmpty();
     }
@@ -105,10 +104,8 @@ class StateImageTest {
         record(member(0), new TestSnapshot(NEW, assets).messages());
         final AtomicInteger received = new AtomicInteger();
 
-        final StateImageContext ctx = context();
-        ctx.timeoutNs = 1_000_000_000L;
         final Optional<JournalPoint> point =
-                StateImage.load(ctx, (templateId, buffer, offset, blockLength, version) -> {
+                StateImage.load(journal(), 1_000_000_000L, (templateId, buffer, offset, blockLength, version) -> {
                     if (received.incrementAndGet() == 1) {
                         // Simulate a handler that blocks for longer than a member's silence timeout.
                         LockSupport.parkNanos(1_500_000_000L);
@@ -123,17 +120,14 @@ class StateImageTest {
     @Slow
     void shouldFindNothingWhereNoSnapshotWasTaken() throws IOException {
         member(0);
-        final StateImageContext withOneDown = context();
-        withOneDown.members = endpoints;
+        final JournalAccess withOneDown = journal(endpoints);
 
         assertThat(StateImage.load(withOneDown, view)).isEmpty();
     }
 
     @Test
     void shouldFailIfNoArchiveResponds() {
-        final StateImageContext ctx = context();
-        ctx.timeoutNs = 300_000_000L;
-        assertThatThrownBy(() -> StateImage.load(ctx, view))
+        assertThatThrownBy(() -> StateImage.load(journal(), 300_000_000L, view))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("no member's archive answers");
     }
@@ -142,18 +136,19 @@ class StateImageTest {
     void shouldRethrowTheHandlersException() throws IOException {
         record(member(0), OLD, "OLD");
         final IllegalStateException failure = new IllegalStateException("no room");
-        assertThatThrownBy(() -> StateImage.load(context(), (templateId, buffer, offset, blockLength, version) -> {
+        assertThatThrownBy(() -> StateImage.load(journal(), (templateId, buffer, offset, blockLength, version) -> {
                     throw failure;
                 }))
                 .isSameAs(failure);
     }
 
-    private StateImageContext context() {
-        final StateImageContext ctx = new StateImageContext();
-        ctx.aeronDirectoryName = driver.aeronDirectoryName();
+    private JournalAccess journal() {
         // Omit members that are not running, because each adds a second of waiting.
-        ctx.members = members.size() == 1 ? endpoints.subList(0, 1) : endpoints;
-        return ctx;
+        return journal(members.size() == 1 ? endpoints.subList(0, 1) : endpoints);
+    }
+
+    private JournalAccess journal(final List<MemberEndpoints> asked) {
+        return new JournalAccess(asked, driver.aeronDirectoryName(), "127.0.0.1");
     }
 
     private TestMember member(final int index) throws IOException {

@@ -102,7 +102,7 @@ class CompleteFeedFailoverTest {
         };
         final JournalAccess journal =
                 new JournalAccess(cluster.members(), cluster.clientAeronDirectoryName(), "127.0.0.1");
-        assertThat(StateImage.load(journal.imageContext(), handler)).isPresent();
+        assertThat(StateImage.load(journal, handler)).isPresent();
         return orders;
     }
 
