@@ -1,5 +1,5 @@
 // How the page words the actions of 'exchange admin', and what their forms begin with. Each action declares its own
-// words (Words.java). FIELDS has those of the fields that several actions share, by name: [label, hint].
+// words (Declaration.java). FIELDS has those of the fields that several actions share, by name: [label, hint].
 
 const next = (rows) => String(Math.max(0, ...rows.map(({ id }) => id)) + 1);
 const marketOf = ({ markets }, symbol) => markets.find((each) => each.symbol === symbol);

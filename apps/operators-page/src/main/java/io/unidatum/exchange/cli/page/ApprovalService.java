@@ -5,7 +5,7 @@ import io.unidatum.exchange.cli.bank.ImportPreview;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
+import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Movement;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Words;
@@ -285,9 +285,9 @@ final class ApprovalService {
     }
 
     private Preview shown(final String person, final ActionRequest wish, final AdminRunner.Plan plan) {
-        final Approval approval = actions.declaration(wish.action()).approval();
+        final Declaration action = actions.declaration(wish.action());
         return new Preview(
-                plan.command(), plan.effect(), fourEyes.approvalReason(person, wish, approval, plan.movement()));
+                plan.command(), plan.effect(), fourEyes.approvalReason(person, wish, action, plan.movement()));
     }
 
     private String execute(

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.cli.page;
 
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
+import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Movement;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.time.Duration;
@@ -32,13 +32,13 @@ final class FourEyesRule {
     String approvalReason(
             final String person,
             final ApprovalService.ActionRequest wish,
-            final Approval approval,
+            final Declaration action,
             final Movement movement) {
-        if (approval.isAlwaysNeeded()) {
-            return approval.reason();
+        if (action.approvalReason() != null) {
+            return action.approvalReason();
         }
         if (operators.addsRoles(wish.action(), wish.values())) {
-            return Approval.GIVES_ACCESS.reason();
+            return Declaration.GIVES_ACCESS;
         }
         if (movement == null) {
             return null;

@@ -3,12 +3,10 @@ package io.unidatum.exchange.cli.page;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import java.time.InstantSource;
 import java.util.List;
@@ -34,34 +32,24 @@ final class OperatorActions {
                             "Invites someone to this page, or replaces a lost password.",
                             "Another owner must approve."),
                     List.of(NAME_FIELD, rolesField(false)),
-                    new Declaration(
-                            OperatorRole.OWNER,
-                            Approval.GIVES_ACCESS,
-                            Fate.UNAFFECTED,
-                            withRoles(new Words(Topic.ACCESS, "Invite an operator")
-                                    .about("Also replaces a lost password or phone. An operator keeps the "
-                                            + "present roles unless you choose some. Another owner must "
-                                            + "approve it.")))),
+                    withRoles(new Declaration(OperatorRole.OWNER, Fate.UNAFFECTED, Topic.ACCESS, "Invite an operator")
+                            .needsApproval(Declaration.GIVES_ACCESS)
+                            .about("Also replaces a lost password or phone. An operator keeps the "
+                                    + "present roles unless you choose some. Another owner must "
+                                    + "approve it."))),
             new ActionForm(
                     SET_ROLES,
                     List.of(
                             "Changes what an operator may do.",
                             "A removed role ends at once. A new one needs approval."),
                     List.of(NAME_FIELD, rolesField(true)),
-                    new Declaration(
-                            OperatorRole.OWNER,
-                            Approval.FOR_FUNDS,
-                            Fate.UNAFFECTED,
-                            withRoles(new Words(Topic.ACCESS, "Change an operator’s roles")))),
+                    withRoles(new Declaration(
+                            OperatorRole.OWNER, Fate.UNAFFECTED, Topic.ACCESS, "Change an operator’s roles"))),
             new ActionForm(
                     REMOVE,
                     List.of("Ends an operator's sessions, invitations and waiting requests at once."),
                     List.of(NAME_FIELD),
-                    new Declaration(
-                            OperatorRole.OWNER,
-                            Approval.FOR_FUNDS,
-                            Fate.UNAFFECTED,
-                            new Words(Topic.ACCESS, "Remove an operator").stops())));
+                    new Declaration(OperatorRole.OWNER, Fate.UNAFFECTED, Topic.ACCESS, "Remove an operator").stops()));
 
     private final PeopleFile people;
     private final OperatorAccess access;
@@ -179,8 +167,8 @@ final class OperatorActions {
                 + (roles == null ? "" : " --roles " + OperatorRole.words(roles).replace(" ", ""));
     }
 
-    private static Words withRoles(final Words words) {
-        return words.field(ROLES, "Roles", "")
+    private static Declaration withRoles(final Declaration action) {
+        return action.field(ROLES, "Roles", "")
                 .choice(OperatorRole.VIEWER.word(), "Viewer: sees all but who the customers are")
                 .choice(OperatorRole.SUPPORT.word(), "Support: helps, limits and blocks customers")
                 .choice(OperatorRole.MARKETS.word(), "Markets: runs markets and fees")

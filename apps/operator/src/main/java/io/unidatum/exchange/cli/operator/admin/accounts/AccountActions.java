@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AccountView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -43,13 +41,9 @@ public final class AccountActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.CUSTOMERS, "New account")
-                            .about("For somebody who does not sign up, such as a market maker.")
-                            .field("ACCOUNT", "Number", "The next free one. Numbers are never reused."));
+            return new Declaration(OperatorRole.SUPPORT, Fate.REPORTED, Topic.CUSTOMERS, "New account")
+                    .about("For somebody who does not sign up, such as a market maker.")
+                    .field("ACCOUNT", "Number", "The next free one. Numbers are never reused.");
         }
 
         @Override
@@ -91,15 +85,11 @@ public final class AccountActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.LOST,
-                    new Words(Topic.CUSTOMERS, "Create or rename a sub-account")
-                            .about("A sub-account has its own balances, orders and keys, and pays its master’s fees.")
-                            .field("ACCOUNT", "Master account", "")
-                            .field("NAME", "Name", "Up to 64 bytes of UTF-8, unique within the firm.")
-                            .field("--rename", "Sub-account to rename", "Its number. Empty: a new one."));
+            return new Declaration(OperatorRole.SUPPORT, Fate.LOST, Topic.CUSTOMERS, "Create or rename a sub-account")
+                    .about("A sub-account has its own balances, orders and keys, and pays its master’s fees.")
+                    .field("ACCOUNT", "Master account", "")
+                    .field("NAME", "Name", "Up to 64 bytes of UTF-8, unique within the firm.")
+                    .field("--rename", "Sub-account to rename", "Its number. Empty: a new one.");
         }
 
         @Override
@@ -163,18 +153,15 @@ public final class AccountActions {
         @Override
         protected Declaration declaration() {
             return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.CUSTOMERS, "Change an account’s terms")
-                            .about("State, fee tier, and how many orders it may have.")
-                            .field(
-                                    STATUS,
-                                    "State",
-                                    "A block cancels the open orders of the account and its sub-accounts. A blocked "
-                                            + "account cannot place orders or withdraw.")
-                            .field(MAX_OPEN_ORDERS, "Open orders, at most", "0: the exchange’s limit.")
-                            .field(MAX_ORDERS_PER_SECOND, "Orders per second, at most", "0: no limit."));
+                            OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Change an account’s terms")
+                    .about("State, fee tier, and how many orders it may have.")
+                    .field(
+                            STATUS,
+                            "State",
+                            "A block cancels the open orders of the account and its sub-accounts. A blocked "
+                                    + "account cannot place orders or withdraw.")
+                    .field(MAX_OPEN_ORDERS, "Open orders, at most", "0: the exchange’s limit.")
+                    .field(MAX_ORDERS_PER_SECOND, "Orders per second, at most", "0: no limit.");
         }
 
         @Override

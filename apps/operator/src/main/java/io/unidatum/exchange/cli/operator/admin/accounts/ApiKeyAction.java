@@ -3,13 +3,11 @@ package io.unidatum.exchange.cli.operator.admin.accounts;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.client.view.ApiKeyView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -97,25 +95,22 @@ public final class ApiKeyAction extends AdminAction {
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.OWNER,
-                Approval.GIVES_ACCESS,
-                Fate.APPLIED_AGAIN,
-                new Words(Topic.CUSTOMERS, "Create or change an API key")
-                        .about("The secret of a new key is shown once.")
-                        .field(ID, "Key to change", "Empty: a new key.")
-                        .field(CREATE, "Create it if it does not exist", "")
-                        .field(GENERATION, "Generation of the secret")
-                        .field(TRADE, "Trading", "")
-                        .field(WITHDRAW, "Withdrawals", "")
-                        .field(DISABLE, "Revoke the key for good", "")
-                        .field(
-                                SpendingOptions.SPEND,
-                                "It may spend at most",
-                                "It can then spend no other asset. Empty: no change.")
-                        .field(SpendingOptions.SPEND_FREELY, "Lift its spending limits", "")
-                        .none(TRADE, "No change; a new key can trade")
-                        .none(WITHDRAW, "No change; a new key cannot withdraw"));
+        return new Declaration(OperatorRole.OWNER, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Create or change an API key")
+                .needsApproval(Declaration.GIVES_ACCESS)
+                .about("The secret of a new key is shown once.")
+                .field(ID, "Key to change", "Empty: a new key.")
+                .field(CREATE, "Create it if it does not exist", "")
+                .field(GENERATION, "Generation of the secret")
+                .field(TRADE, "Trading", "")
+                .field(WITHDRAW, "Withdrawals", "")
+                .field(DISABLE, "Revoke the key for good", "")
+                .field(
+                        SpendingOptions.SPEND,
+                        "It may spend at most",
+                        "It can then spend no other asset. Empty: no change.")
+                .field(SpendingOptions.SPEND_FREELY, "Lift its spending limits", "")
+                .none(TRADE, "No change; a new key can trade")
+                .none(WITHDRAW, "No change; a new key cannot withdraw");
     }
 
     @Override

@@ -2,14 +2,12 @@ package io.unidatum.exchange.cli.operator.admin.accounts;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.client.view.OrderView;
@@ -28,11 +26,9 @@ public final class CancelOrderAction extends AdminAction {
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.SUPPORT,
-                Approval.FOR_FUNDS,
-                Fate.LOST,
-                new Words(Topic.CUSTOMERS, "Cancel an order").stops().field("ORDER", "Order", ""));
+        return new Declaration(OperatorRole.SUPPORT, Fate.LOST, Topic.CUSTOMERS, "Cancel an order")
+                .stops()
+                .field("ORDER", "Order", "");
     }
 
     @Override

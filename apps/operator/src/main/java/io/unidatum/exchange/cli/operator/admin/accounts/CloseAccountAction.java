@@ -5,13 +5,11 @@ import io.unidatum.exchange.accounts.FundAmounts;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.sql.SQLException;
@@ -41,14 +39,11 @@ public final class CloseAccountAction extends PeopleActions.PeopleAction impleme
     @Override
     protected Declaration declaration() {
         return new Declaration(
-                OperatorRole.SUPPORT,
-                Approval.always("it closes an account, and may move its dust"),
-                Fate.APPLIED_AGAIN,
-                new Words(Topic.CUSTOMERS, "Close an account without a log-in")
-                        .stops()
-                        .about("For an empty account whose owner has not signed up, or has been erased. It can be "
-                                + "reopened.")
-                        .field("--give-up-dust", "The customer gives up the dust"));
+                        OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Close an account without a log-in")
+                .needsApproval("it closes an account, and may move its dust")
+                .stops()
+                .about("For an empty account whose owner has not signed up, or has been erased. It can be reopened.")
+                .field("--give-up-dust", "The customer gives up the dust");
     }
 
     @Override

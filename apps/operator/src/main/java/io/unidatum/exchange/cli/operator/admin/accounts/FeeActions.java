@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.admin.accounts;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
@@ -10,7 +9,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.RateConverter;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
@@ -55,11 +53,8 @@ public final class FeeActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.MARKETS, "Set a fee tier").field("TIER", "Tier", "0 to 254.", "NUMBER"));
+            return new Declaration(OperatorRole.MARKETS, Fate.REPORTED, Topic.MARKETS, "Set a fee tier")
+                    .field("TIER", "Tier", "0 to 254.", "NUMBER");
         }
 
         @Override
@@ -95,18 +90,14 @@ public final class FeeActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.MARKETS, "Set the volume of a fee tier")
-                            .about("Firms earn the tier by their volume of 30 days, from the next UTC day on.")
-                            .field("TIER", "Tier", "")
-                            .field(
-                                    "ASSET",
-                                    "Counted in",
-                                    "The same for all tiers. Counting begins when the first tier gets a volume.")
-                            .field("AMOUNT", "Smallest volume", "0: volume does not earn this tier."));
+            return new Declaration(OperatorRole.MARKETS, Fate.REPORTED, Topic.MARKETS, "Set the volume of a fee tier")
+                    .about("Firms earn the tier by their volume of 30 days, from the next UTC day on.")
+                    .field("TIER", "Tier", "")
+                    .field(
+                            "ASSET",
+                            "Counted in",
+                            "The same for all tiers. Counting begins when the first tier gets a volume.")
+                    .field("AMOUNT", "Smallest volume", "0: volume does not earn this tier.");
         }
 
         @Override
@@ -179,15 +170,11 @@ public final class FeeActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.MARKETS, "Set a market’s own fees")
-                            .about("They also apply to higher tiers without fees of their own in this market. Open "
-                                    + "orders keep their fees.")
-                            .field("TIER", "Tier", "")
-                            .field(REMOVE, "Remove this tier’s own fees in the market", ""));
+            return new Declaration(OperatorRole.MARKETS, Fate.REPORTED, Topic.MARKETS, "Set a market’s own fees")
+                    .about("They also apply to higher tiers without fees of their own in this market. Open "
+                            + "orders keep their fees.")
+                    .field("TIER", "Tier", "")
+                    .field(REMOVE, "Remove this tier’s own fees in the market", "");
         }
 
         @Override

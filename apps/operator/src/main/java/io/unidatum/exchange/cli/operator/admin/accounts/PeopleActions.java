@@ -9,7 +9,6 @@ import io.unidatum.exchange.accounts.SupportRequests.Kind;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -18,7 +17,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Table;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AccountView;
@@ -224,11 +222,8 @@ public final class PeopleActions implements Runnable, UsesRunningSettings {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.GIVES_ACCESS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.CUSTOMERS, "Reset a second factor"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Reset a second factor")
+                    .needsApproval(Declaration.GIVES_ACCESS);
         }
 
         @Override
@@ -248,10 +243,9 @@ public final class PeopleActions implements Runnable, UsesRunningSettings {
         @Override
         protected Declaration declaration() {
             return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.GIVES_ACCESS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.CUSTOMERS, "Change an e-mail address").field("EMAIL", "New e-mail address", ""));
+                            OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Change an e-mail address")
+                    .needsApproval(Declaration.GIVES_ACCESS)
+                    .field("EMAIL", "New e-mail address", "");
         }
 
         @Override
@@ -277,13 +271,10 @@ public final class PeopleActions implements Runnable, UsesRunningSettings {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.always("it cannot be undone"),
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.CUSTOMERS, "Close an account")
-                            .stops()
-                            .field("--give-up-dust", "The customer gives up the dust"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Close an account")
+                    .needsApproval("it cannot be undone")
+                    .stops()
+                    .field("--give-up-dust", "The customer gives up the dust");
         }
 
         @Override
@@ -313,11 +304,8 @@ public final class PeopleActions implements Runnable, UsesRunningSettings {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.NONE, "Approve a request").about("Approves what somebody else has asked for."));
+            return new Declaration(OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.NONE, "Approve a request")
+                    .about("Approves what somebody else has asked for.");
         }
 
         @Override
@@ -343,8 +331,7 @@ public final class PeopleActions implements Runnable, UsesRunningSettings {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT, Approval.FOR_FUNDS, Fate.LOST, new Words(Topic.NONE, "Reject a request"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.LOST, Topic.NONE, "Reject a request");
         }
 
         @Override

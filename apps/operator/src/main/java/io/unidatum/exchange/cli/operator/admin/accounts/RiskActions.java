@@ -5,7 +5,6 @@ import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -15,7 +14,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.AccountView;
@@ -98,17 +96,13 @@ public final class RiskActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.CUSTOMERS, "Set risk limits")
-                            .about("Limits the size of orders and positions; 0 means no limit. Open orders stay.")
-                            .field(MAX_ORDER_QUANTITY, "Largest order")
-                            .field(MAX_ORDER_NOTIONAL, "Largest value of an order")
-                            .field(MAX_POSITION, "Largest position")
-                            .field("--remove", "Remove this market’s own limits", "")
-                            .none(INSTRUMENT, "All without limits of their own"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Set risk limits")
+                    .about("Limits the size of orders and positions; 0 means no limit. Open orders stay.")
+                    .field(MAX_ORDER_QUANTITY, "Largest order")
+                    .field(MAX_ORDER_NOTIONAL, "Largest value of an order")
+                    .field(MAX_POSITION, "Largest position")
+                    .field("--remove", "Remove this market’s own limits", "")
+                    .none(INSTRUMENT, "All without limits of their own");
         }
 
         @Override
@@ -194,18 +188,14 @@ public final class RiskActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.LOST,
-                    new Words(Topic.CUSTOMERS, "Cancel orders")
-                            .stops()
-                            .about("Cancels open orders. Their owners can continue to trade.")
-                            .field("ACCOUNT", "Account", "Its number, or “all”.")
-                            .field("--side", "Side", "")
-                            .field("--firm", "Include its sub-accounts", "")
-                            .none("--instrument", "All markets")
-                            .none("--side", "Both"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.LOST, Topic.CUSTOMERS, "Cancel orders")
+                    .stops()
+                    .about("Cancels open orders. Their owners can continue to trade.")
+                    .field("ACCOUNT", "Account", "Its number, or “all”.")
+                    .field("--side", "Side", "")
+                    .field("--firm", "Include its sub-accounts", "")
+                    .none("--instrument", "All markets")
+                    .none("--side", "Both");
         }
 
         @Override
@@ -308,14 +298,9 @@ public final class RiskActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.CUSTOMERS, "Block an account")
-                            .stops()
-                            .about("Blocks the account and cancels all its open orders, with those of its "
-                                    + "sub-accounts."));
+            return new Declaration(OperatorRole.SUPPORT, Fate.APPLIED_AGAIN, Topic.CUSTOMERS, "Block an account")
+                    .stops()
+                    .about("Blocks the account and cancels all its open orders, with those of its sub-accounts.");
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.operator.admin.accounts;
 import io.unidatum.exchange.cli.base.Dates;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -11,7 +10,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Table;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.gateway.api.ApiException;
@@ -58,11 +56,10 @@ public final class StatementAction extends AdminAction implements UsesRunningSet
 
     @Override
     protected Declaration declaration() {
-        final Words words = new Words(Topic.CUSTOMERS, "Show a statement")
+        return new Declaration(OperatorRole.VIEWER, Fate.UNAFFECTED, Topic.CUSTOMERS, "Show a statement")
                 .about("An account’s opening and closing balances for a period.")
                 .field("--from", "First day")
-                .field("--through", "Last day");
-        return new Declaration(OperatorRole.VIEWER, Approval.FOR_FUNDS, Fate.UNAFFECTED, words)
+                .field("--through", "Last day")
                 .withAuditedRead("looked at a statement");
     }
 

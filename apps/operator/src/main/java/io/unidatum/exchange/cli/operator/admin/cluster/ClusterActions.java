@@ -3,13 +3,11 @@ package io.unidatum.exchange.cli.operator.admin.cluster;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.operator.state.ViewLoader;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
@@ -52,14 +50,11 @@ public final class ClusterActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.OWNER,
-                    Approval.GIVES_ACCESS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.ACCESS, "Give a key a role")
-                            .field("ROLE", "Role", "")
-                            .field("PUBLIC_KEY", "Public key", "64 hex digits.")
-                            .field(DISABLE, "Take the role away", ""));
+            return new Declaration(OperatorRole.OWNER, Fate.APPLIED_AGAIN, Topic.ACCESS, "Give a key a role")
+                    .needsApproval(Declaration.GIVES_ACCESS)
+                    .field("ROLE", "Role", "")
+                    .field("PUBLIC_KEY", "Public key", "64 hex digits.")
+                    .field(DISABLE, "Take the role away", "");
         }
 
         @Override
@@ -102,11 +97,7 @@ public final class ClusterActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.OWNER,
-                    Approval.FOR_FUNDS,
-                    Fate.UNAFFECTED,
-                    new Words(Topic.CLUSTER, "Take a snapshot"));
+            return new Declaration(OperatorRole.OWNER, Fate.UNAFFECTED, Topic.CLUSTER, "Take a snapshot");
         }
 
         @Override
@@ -128,11 +119,7 @@ public final class ClusterActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.OWNER,
-                    Approval.FOR_FUNDS,
-                    Fate.UNAFFECTED,
-                    new Words(Topic.CLUSTER, "Record a hash of the state"));
+            return new Declaration(OperatorRole.OWNER, Fate.UNAFFECTED, Topic.CLUSTER, "Record a hash of the state");
         }
 
         @Override
@@ -198,12 +185,9 @@ public final class ClusterActions {
         @Override
         protected Declaration declaration() {
             return new Declaration(
-                    OperatorRole.OWNER,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.CLUSTER, "Switch on a new version’s features")
-                            .field("VERSION", "Encoding version", "")
-                            .field("--force", "Go ahead despite warnings", "If a process cannot be checked."));
+                            OperatorRole.OWNER, Fate.REPORTED, Topic.CLUSTER, "Switch on a new version’s features")
+                    .field("VERSION", "Encoding version", "")
+                    .field("--force", "Go ahead despite warnings", "If a process cannot be checked.");
         }
 
         @Override

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Durations;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Table;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.client.view.RetentionView;
 import io.unidatum.exchange.protocol.MemberEndpoints;
@@ -43,11 +41,7 @@ public final class RetentionActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.VIEWER,
-                    Approval.FOR_FUNDS,
-                    Fate.UNAFFECTED,
-                    new Words(Topic.CLUSTER, "Show the journal’s consumers"));
+            return new Declaration(OperatorRole.VIEWER, Fate.UNAFFECTED, Topic.CLUSTER, "Show the journal’s consumers");
         }
 
         @Override
@@ -97,11 +91,8 @@ public final class RetentionActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.OWNER,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.CLUSTER, "Register or remove a consumer").field(REGISTER, "The journal", ""));
+            return new Declaration(OperatorRole.OWNER, Fate.REPORTED, Topic.CLUSTER, "Register or remove a consumer")
+                    .field(REGISTER, "The journal", "");
         }
 
         @Override
@@ -157,16 +148,13 @@ public final class RetentionActions {
         @Override
         protected Declaration declaration() {
             return new Declaration(
-                    OperatorRole.OWNER,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.CLUSTER, "Change how long the journal is kept")
-                            .about("What you leave empty stays as it is.")
-                            .field(
-                                    MARGIN,
-                                    "Keep it for at least",
-                                    "Longer than the age of the oldest backup that you would restore; up to 366 days.")
-                            .field(SCARCE_MEMBERS, "Full disks that stop new orders", "1 to 16."));
+                            OperatorRole.OWNER, Fate.REPORTED, Topic.CLUSTER, "Change how long the journal is kept")
+                    .about("What you leave empty stays as it is.")
+                    .field(
+                            MARGIN,
+                            "Keep it for at least",
+                            "Longer than the age of the oldest backup that you would restore; up to 366 days.")
+                    .field(SCARCE_MEMBERS, "Full disks that stop new orders", "1 to 16.");
         }
 
         @Override
@@ -199,11 +187,7 @@ public final class RetentionActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.VIEWER,
-                    Approval.FOR_FUNDS,
-                    Fate.UNAFFECTED,
-                    new Words(Topic.CLUSTER, "Show disk space"));
+            return new Declaration(OperatorRole.VIEWER, Fate.UNAFFECTED, Topic.CLUSTER, "Show disk space");
         }
 
         @Override

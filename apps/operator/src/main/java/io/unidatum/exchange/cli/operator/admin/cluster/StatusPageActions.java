@@ -3,13 +3,11 @@ package io.unidatum.exchange.cli.operator.admin.cluster;
 import io.unidatum.exchange.cli.base.Dates;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
@@ -63,11 +61,8 @@ public final class StatusPageActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.LOST,
-                    new Words(Topic.STATUS_PAGE, "Publish a message").field("--incident", "Incident", "", "HIDDEN"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.LOST, Topic.STATUS_PAGE, "Publish a message")
+                    .field("--incident", "Incident", "", "HIDDEN");
         }
 
         @Override
@@ -95,11 +90,8 @@ public final class StatusPageActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.SUPPORT,
-                    Approval.FOR_FUNDS,
-                    Fate.LOST,
-                    new Words(Topic.NONE, "Take a message back").field("NUMBER", "Message"));
+            return new Declaration(OperatorRole.SUPPORT, Fate.LOST, Topic.NONE, "Take a message back")
+                    .field("NUMBER", "Message");
         }
 
         @Override

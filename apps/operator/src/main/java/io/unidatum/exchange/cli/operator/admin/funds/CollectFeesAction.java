@@ -5,7 +5,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -15,7 +14,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AccountView;
@@ -76,20 +74,16 @@ public final class CollectFeesAction extends AdminAction implements UsesRunningS
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.TREASURY,
-                Approval.FOR_FUNDS,
-                Fate.REPORTED,
-                new Words(Topic.MONEY, "Collect fees")
-                        .about("Moves fees to an account of your own, from which you trade or withdraw as usual. "
-                                + "The view Revenue shows how much there is.")
-                        .field("FEES", "Kind", "")
-                        .field("AMOUNT", "Amount", "")
-                        .field("ACCOUNT", "Your account", "")
-                        .field("--new-account", "This account is ours, and receives fees for the first time", "")
-                        .field(ID, "Reference", "Such as the month. Each moves an asset’s fees only once.")
-                        .choice("trading", "Trading fees")
-                        .choice("withdrawal", "Withdrawal fees"));
+        return new Declaration(OperatorRole.TREASURY, Fate.REPORTED, Topic.MONEY, "Collect fees")
+                .about("Moves fees to an account of your own, from which you trade or withdraw as usual. "
+                        + "The view Revenue shows how much there is.")
+                .field("FEES", "Kind", "")
+                .field("AMOUNT", "Amount", "")
+                .field("ACCOUNT", "Your account", "")
+                .field("--new-account", "This account is ours, and receives fees for the first time", "")
+                .field(ID, "Reference", "Such as the month. Each moves an asset’s fees only once.")
+                .choice("trading", "Trading fees")
+                .choice("withdrawal", "Withdrawal fees");
     }
 
     @Override

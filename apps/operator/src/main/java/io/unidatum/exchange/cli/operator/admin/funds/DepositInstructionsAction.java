@@ -2,14 +2,12 @@ package io.unidatum.exchange.cli.operator.admin.funds;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
@@ -72,15 +70,12 @@ public final class DepositInstructionsAction extends AdminAction implements Uses
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.TREASURY,
-                Approval.always("it tells customers where to send money"),
-                Fate.APPLIED_AGAIN,
-                new Words(Topic.MONEY, "Set deposit instructions")
-                        .about("Tells customers where to send an asset that has no network. Each also sees a "
-                                + "reference of their own.")
-                        .field(TEXT, "Instructions", "The account’s holder, number and bank.")
-                        .field(REMOVE, "Remove the instructions", ""));
+        return new Declaration(OperatorRole.TREASURY, Fate.APPLIED_AGAIN, Topic.MONEY, "Set deposit instructions")
+                .needsApproval("it tells customers where to send money")
+                .about("Tells customers where to send an asset that has no network. Each also sees a "
+                        + "reference of their own.")
+                .field(TEXT, "Instructions", "The account’s holder, number and bank.")
+                .field(REMOVE, "Remove the instructions", "");
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -15,7 +14,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.operator.state.StateSource;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
@@ -67,18 +65,14 @@ public final class FundActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.TREASURY,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.MONEY, "Book a deposit")
-                            .about("Credits money that has arrived outside the networks, such as at a bank.")
-                            .field("AMOUNT", "Amount", "")
-                            .field(
-                                    ID,
-                                    "Reference",
-                                    "The bank’s reference or the transaction. Each is credited only once, and the "
-                                            + "customer sees it."));
+            return new Declaration(OperatorRole.TREASURY, Fate.REPORTED, Topic.MONEY, "Book a deposit")
+                    .about("Credits money that has arrived outside the networks, such as at a bank.")
+                    .field("AMOUNT", "Amount", "")
+                    .field(
+                            ID,
+                            "Reference",
+                            "The bank’s reference or the transaction. Each is credited only once, and the "
+                                    + "customer sees it.");
         }
 
         @Override
@@ -190,17 +184,13 @@ public final class FundActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.TREASURY,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    new Words(Topic.MONEY, "Correct a balance")
-                            .field("AMOUNT", "Correction", "", "SIGNED")
-                            .field(
-                                    ID,
-                                    "Reference",
-                                    "Each is used only once, so that repeating the correction does no harm. The "
-                                            + "customer sees it."));
+            return new Declaration(OperatorRole.TREASURY, Fate.REPORTED, Topic.MONEY, "Correct a balance")
+                    .field("AMOUNT", "Correction", "", "SIGNED")
+                    .field(
+                            ID,
+                            "Reference",
+                            "Each is used only once, so that repeating the correction does no harm. The "
+                                    + "customer sees it.");
         }
 
         @Override

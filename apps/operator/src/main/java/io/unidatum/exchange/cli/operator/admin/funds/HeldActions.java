@@ -3,13 +3,11 @@ package io.unidatum.exchange.cli.operator.admin.funds;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
@@ -93,11 +91,6 @@ public final class HeldActions implements Runnable, UsesRunningSettings {
     }
 
     abstract static class Decision extends HeldAction {
-        static final Approval APPROVAL = Approval.always("it decides on a held item");
-
-        @Spec
-        private CommandSpec action;
-
         @Parameters(paramLabel = "ITEM", description = "Number of the item: see 'held list'")
         private long number;
 
@@ -107,6 +100,12 @@ public final class HeldActions implements Runnable, UsesRunningSettings {
                 defaultValue = "",
                 description = "Kept with the decision")
         private String reason;
+
+        static Declaration titled(final String title) {
+            return new Declaration(OperatorRole.TREASURY, Fate.LOST, Topic.NONE, title)
+                    .needsApproval("it decides on a held item")
+                    .field("ITEM", "Item");
+        }
 
         abstract State decision();
 
@@ -131,7 +130,7 @@ public final class HeldActions implements Runnable, UsesRunningSettings {
                 case DECIDED -> out().println(done);
                 case PROPOSED ->
                     out().println("Item " + number + " is waiting for another person: exchange admin held "
-                            + action.name() + " " + number);
+                            + spec.name() + " " + number);
                 case NOT_HELD -> throw notHeld();
             }
         }
@@ -148,11 +147,7 @@ public final class HeldActions implements Runnable, UsesRunningSettings {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.TREASURY,
-                    APPROVAL,
-                    Fate.LOST,
-                    new Words(Topic.NONE, "Release a held item").field("ITEM", "Item"));
+            return titled("Release a held item");
         }
 
         @Override
@@ -176,11 +171,7 @@ public final class HeldActions implements Runnable, UsesRunningSettings {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.TREASURY,
-                    APPROVAL,
-                    Fate.LOST,
-                    new Words(Topic.NONE, "Reject a held item").field("ITEM", "Item"));
+            return titled("Reject a held item");
         }
 
         @Override

@@ -8,7 +8,6 @@ import io.unidatum.exchange.cli.bank.statement.Corrections;
 import io.unidatum.exchange.cli.bank.statement.KeptReading;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.FieldText;
@@ -17,7 +16,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OneTimeCommand;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
@@ -102,24 +100,19 @@ public final class ImportAction extends AdminAction implements UsesRunningSettin
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.TREASURY,
-                Approval.FOR_FUNDS,
-                Fate.REPORTED,
-                new Words(Topic.MONEY, "Import payments")
-                        .about("Credits a bank’s statement or an airdrop. You see every row first, and none is "
-                                + "credited twice.")
-                        .field(
-                                "FILE",
-                                "File",
-                                "camt.053 or CSV, with at most 10,000 rows. Rows are matched by the customer’s "
-                                        + "reference, or by a column named “account”.")
-                        .field(
-                                "--label",
-                                "Label",
-                                "Customers see it. Empty: “Bank transfer”. A file without dates or references "
-                                        + "needs one, and is credited once per label.")
-                        .hide("--decimal-mark", "--date-order", "--balances", "--column", "--confirm", "--credit"));
+        return new Declaration(OperatorRole.TREASURY, Fate.REPORTED, Topic.MONEY, "Import payments")
+                .about("Credits a bank’s statement or an airdrop. You see every row first, and none is credited twice.")
+                .field(
+                        "FILE",
+                        "File",
+                        "camt.053 or CSV, with at most 10,000 rows. Rows are matched by the customer’s "
+                                + "reference, or by a column named “account”.")
+                .field(
+                        "--label",
+                        "Label",
+                        "Customers see it. Empty: “Bank transfer”. A file without dates or references "
+                                + "needs one, and is credited once per label.")
+                .hide("--decimal-mark", "--date-order", "--balances", "--column", "--confirm", "--credit");
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.FieldText;
@@ -14,7 +13,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.operator.state.StatePage;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
@@ -55,16 +53,13 @@ public final class AssetActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    AssetOptions.withScales(new Words(Topic.MARKETS, "New asset")
+            return AssetOptions.withScales(
+                            new Declaration(OperatorRole.MARKETS, Fate.REPORTED, Topic.MARKETS, "New asset")
                                     .about("An asset cannot be removed, and its ticker cannot change.")
                                     .first("NAME")
                                     .field("ID", "Number", "The next free one.")
                                     .field("NAME", "Ticker", "Up to 8 letters and digits, such as SOL.", "TICKER"))
-                            .none(AssetOptions.SCALE, "1 coin"));
+                    .none(AssetOptions.SCALE, "1 coin");
         }
 
         @Override
@@ -128,12 +123,9 @@ public final class AssetActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.REPORTED,
-                    AssetOptions.withScales(new Words(Topic.MARKETS, "Change an asset")
-                            .about("Its name, its decimals, and the size of a listed unit.")));
+            return AssetOptions.withScales(
+                    new Declaration(OperatorRole.MARKETS, Fate.REPORTED, Topic.MARKETS, "Change an asset")
+                            .about("Its name, its decimals, and the size of a listed unit."));
         }
 
         @Override

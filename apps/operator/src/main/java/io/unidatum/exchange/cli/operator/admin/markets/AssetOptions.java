@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.operator.admin.markets;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
+import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.FieldText;
 import io.unidatum.exchange.cli.operator.admin.action.OmittedOptions;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.protocol.AccountNames;
 import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.protocol.ReadableTexts;
@@ -86,8 +86,8 @@ public final class AssetOptions {
     }
 
     /** Adds the names of the scales to an action's words. */
-    static Words withScales(final Words words) {
-        return words.choice("1", "1 coin").choice("1000", "1,000 coins").choice("1000000", "1,000,000 coins");
+    static Declaration withScales(final Declaration action) {
+        return action.choice("1", "1 coin").choice("1000", "1,000 coins").choice("1000000", "1,000,000 coins");
     }
 
     static final class Scales implements Iterable<String> {

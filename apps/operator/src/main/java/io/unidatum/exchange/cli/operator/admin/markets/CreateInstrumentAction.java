@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.operator.admin.markets;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.RateConverter;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.view.AssetView;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
@@ -74,18 +72,14 @@ public final class CreateInstrumentAction extends AdminAction {
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.MARKETS,
-                Approval.FOR_FUNDS,
-                Fate.REPORTED,
-                new Words(Topic.MARKETS, "New market")
-                        .about("It opens at once, unless you announce it. It gets the collar and the halt times of "
-                                + "the market that it copies.")
-                        .first("--like")
-                        .field("--like", "Copy from", "")
-                        .field("ID", "Number", "The next free one. Programs on the binary port use it.")
-                        .field("SYMBOL", "Trades", "Both assets must exist.", "PAIR")
-                        .none("--like", "Nothing"));
+        return new Declaration(OperatorRole.MARKETS, Fate.REPORTED, Topic.MARKETS, "New market")
+                .about("It opens at once, unless you announce it. It gets the collar and the halt times of "
+                        + "the market that it copies.")
+                .first("--like")
+                .field("--like", "Copy from", "")
+                .field("ID", "Number", "The next free one. Programs on the binary port use it.")
+                .field("SYMBOL", "Trades", "Both assets must exist.", "PAIR")
+                .none("--like", "Nothing");
     }
 
     @Override

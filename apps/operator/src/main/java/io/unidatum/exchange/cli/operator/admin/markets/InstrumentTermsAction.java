@@ -4,14 +4,12 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
@@ -46,14 +44,10 @@ public final class InstrumentTermsAction extends AdminAction {
 
     @Override
     protected Declaration declaration() {
-        return new Declaration(
-                OperatorRole.MARKETS,
-                Approval.FOR_FUNDS,
-                Fate.APPLIED_AGAIN,
-                new Words(Topic.MARKETS, "Change a market’s steps")
-                        .about("Open orders that do not fit the new steps are cancelled. You see their number "
-                                + "before you confirm.")
-                        .field("--preview", "Preview", "", "HIDDEN"));
+        return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Change a market’s steps")
+                .about("Open orders that do not fit the new steps are cancelled. You see their number "
+                        + "before you confirm.")
+                .field("--preview", "Preview", "", "HIDDEN");
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.unidatum.exchange.cli.operator.admin.markets;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.MassCancelProgress;
@@ -12,7 +11,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
@@ -60,15 +58,11 @@ public final class ListingActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "Change a market’s opening")
-                            .about("For a market that is announced.")
-                            .field(OpeningOptions.OPENS, "Opens at", "")
-                            .field(OpeningOptions.ANNOUNCED, "Remove the opening time", "")
-                            .field(NOW, "Open it at once", ""));
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Change a market’s opening")
+                    .about("For a market that is announced.")
+                    .field(OpeningOptions.OPENS, "Opens at", "")
+                    .field(OpeningOptions.ANNOUNCED, "Remove the opening time", "")
+                    .field(NOW, "Open it at once", "");
         }
 
         @Override
@@ -114,11 +108,8 @@ public final class ListingActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "List a market again").about("It opens at once, unless you announce it."));
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "List a market again")
+                    .about("It opens at once, unless you announce it.");
         }
 
         @Override
@@ -152,11 +143,7 @@ public final class ListingActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "Delist a market").stops());
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Delist a market").stops();
         }
 
         @Override

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Durations;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
@@ -15,7 +14,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.RateConverter;
 import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.InstrumentView;
@@ -75,22 +73,15 @@ public final class StatusActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "Change a market’s state")
-                            .about("Limits what a market accepts, or opens it with an auction.")
-                            .field("STATUS", "State", "")
-                            .field(
-                                    "--for",
-                                    "For how long",
-                                    "Only for a halt or an auction. Empty: until somebody changes it.")
-                            .choice("open", "Open: all orders")
-                            .choice("post-only", "Post only: orders that do not trade at once")
-                            .choice("cancel-only", "Cancel only: cancels and smaller quantities")
-                            .choice("halted", "Halted: cancels only")
-                            .choice("auction", "Auction: orders are collected, then trade at one price"));
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Change a market’s state")
+                    .about("Limits what a market accepts, or opens it with an auction.")
+                    .field("STATUS", "State", "")
+                    .field("--for", "For how long", "Only for a halt or an auction. Empty: until somebody changes it.")
+                    .choice("open", "Open: all orders")
+                    .choice("post-only", "Post only: orders that do not trade at once")
+                    .choice("cancel-only", "Cancel only: cancels and smaller quantities")
+                    .choice("halted", "Halted: cancels only")
+                    .choice("auction", "Auction: orders are collected, then trade at one price");
         }
 
         @Override
@@ -115,13 +106,9 @@ public final class StatusActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "Halt a market")
-                            .stops()
-                            .field("--for", "For how long", "Empty: until somebody opens it."));
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Halt a market")
+                    .stops()
+                    .field("--for", "For how long", "Empty: until somebody opens it.");
         }
 
         @Override
@@ -144,11 +131,7 @@ public final class StatusActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "Open a market"));
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Open a market");
         }
 
         @Override
@@ -213,19 +196,14 @@ public final class StatusActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.MARKETS,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MARKETS, "Change a market’s rules")
-                            .about("Open orders stay.")
-                            .field(
-                                    COLLAR,
-                                    "Price collar",
-                                    "An order that would trade further from the last price halts the market. 0: no "
-                                            + "collar.")
-                            .field(HALT, "Halt after the collar is hit", "Up to a day. 0: until somebody opens it.")
-                            .field(AUCTION, "Auction after a timed halt", "Up to a day. 0: no auction."));
+            return new Declaration(OperatorRole.MARKETS, Fate.APPLIED_AGAIN, Topic.MARKETS, "Change a market’s rules")
+                    .about("Open orders stay.")
+                    .field(
+                            COLLAR,
+                            "Price collar",
+                            "An order that would trade further from the last price halts the market. 0: no collar.")
+                    .field(HALT, "Halt after the collar is hit", "Up to a day. 0: until somebody opens it.")
+                    .field(AUCTION, "Auction after a timed halt", "Up to a day. 0: no auction.");
         }
 
         @Override

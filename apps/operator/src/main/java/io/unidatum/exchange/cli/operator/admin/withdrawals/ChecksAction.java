@@ -4,7 +4,6 @@ import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.DryRunClient;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Table;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.ledger.held.HeldDecisions;
@@ -75,11 +73,10 @@ public final class ChecksAction extends AdminAction implements UsesRunningSettin
 
     @Override
     protected Declaration declaration() {
-        final Words words = new Words(Topic.NONE, "Decide on a check")
+        return new Declaration(OperatorRole.TREASURY, Fate.APPLIED_AGAIN, Topic.NONE, "Decide on a check")
                 .about("")
                 .field("WHAT", "Check of")
-                .field("WHICH", "Which");
-        return new Declaration(OperatorRole.TREASURY, Approval.FOR_FUNDS, Fate.APPLIED_AGAIN, words)
+                .field("WHICH", "Which")
                 .withReasonForCustomer();
     }
 

@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OneTimeCommand;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.operator.admin.withdrawals.WithdrawalStanding.Ending;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
@@ -107,7 +105,7 @@ public final class EndWithdrawalAction extends AdminAction implements UsesRunnin
 
     @Override
     protected Declaration declaration() {
-        final Words words = new Words(Topic.NONE, "End a withdrawal")
+        return new Declaration(OperatorRole.TREASURY, Fate.APPLIED_AGAIN, Topic.NONE, "End a withdrawal")
                 .about("A stopped withdrawal is never paid, and is refunded once it is known to be unpaid. "
                         + "The customer then sees your reason.")
                 .field("ID", "Withdrawal")
@@ -115,8 +113,7 @@ public final class EndWithdrawalAction extends AdminAction implements UsesRunnin
                 .field(FAILED, "Stop it for good")
                 .field(UNPAID, "I have made sure that it was not paid")
                 .field("--shared-reference", "The same payment has paid other withdrawals too", "")
-                .field(NETWORK_FEE, "Cost of the payment", "The rest of the fee goes to the exchange. Empty: nothing.");
-        return new Declaration(OperatorRole.TREASURY, Approval.FOR_FUNDS, Fate.APPLIED_AGAIN, words)
+                .field(NETWORK_FEE, "Cost of the payment", "The rest of the fee goes to the exchange. Empty: nothing.")
                 .withReasonForCustomer();
     }
 

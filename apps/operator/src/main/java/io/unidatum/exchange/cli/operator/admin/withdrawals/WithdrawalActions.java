@@ -4,7 +4,6 @@ import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequest;
-import io.unidatum.exchange.cli.operator.admin.action.Approval;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Echo;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
@@ -13,7 +12,6 @@ import io.unidatum.exchange.cli.operator.admin.action.OmittedOptions;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.admin.action.Words;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.view.AssetView;
@@ -92,17 +90,13 @@ public final class WithdrawalActions {
 
         @Override
         protected Declaration declaration() {
-            return new Declaration(
-                    OperatorRole.TREASURY,
-                    Approval.FOR_FUNDS,
-                    Fate.APPLIED_AGAIN,
-                    new Words(Topic.MONEY, "Change withdrawal rules")
-                            .about("Open withdrawals keep their fee. Do not open assets that need a tag or memo, or "
-                                    + "addresses of over 64 characters.")
-                            .field(FEE, "Fee", "")
-                            .field(MINIMUM, "Smallest amount", "")
-                            .field(DAILY_LIMIT, "Daily limit of an account", "Per UTC day, without fees. 0: no limit.")
-                            .field(Switch.ENABLE, "Withdrawals", ""));
+            return new Declaration(OperatorRole.TREASURY, Fate.APPLIED_AGAIN, Topic.MONEY, "Change withdrawal rules")
+                    .about("Open withdrawals keep their fee. Do not open assets that need a tag or memo, or "
+                            + "addresses of over 64 characters.")
+                    .field(FEE, "Fee", "")
+                    .field(MINIMUM, "Smallest amount", "")
+                    .field(DAILY_LIMIT, "Daily limit of an account", "Per UTC day, without fees. 0: no limit.")
+                    .field(Switch.ENABLE, "Withdrawals", "");
         }
 
         @Override

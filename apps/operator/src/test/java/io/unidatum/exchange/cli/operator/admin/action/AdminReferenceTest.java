@@ -46,7 +46,7 @@ class AdminReferenceTest {
     void shouldHaveWordsOnlyForFieldsThatExist() {
         assertThat(actions(admin).map(ActionForm::of).filter(ActionForm::isOnPage))
                 .isNotEmpty()
-                .allSatisfy(form -> assertThat(form.declaration().words().namedFields())
+                .allSatisfy(form -> assertThat(namedFields(form.declaration().words()))
                         .as(form.name())
                         .isSubsetOf(form.fields().stream()
                                 .map(ActionForm.Field::name)
@@ -68,6 +68,15 @@ class AdminReferenceTest {
                 .as("regenerate it with: " + COMMAND)
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(reference);
+    }
+
+    private static List<String> namedFields(final Words words) {
+        return Stream.of(
+                        words.fields().keySet().stream(),
+                        words.none().keySet().stream(),
+                        Stream.ofNullable(words.first()))
+                .flatMap(names -> names)
+                .toList();
     }
 
     private static Stream<CommandSpec> actions(final CommandLine parent) {
@@ -107,7 +116,7 @@ class AdminReferenceTest {
             return "Only on the command line.";
         }
         return "Role: " + action.role().word()
-                + (action.approval().isAlwaysNeeded() ? ", with a second operator's approval." : ".");
+                + (action.approvalReason() != null ? ", with a second operator's approval." : ".");
     }
 
     private static String fate(final Fate fate) {
