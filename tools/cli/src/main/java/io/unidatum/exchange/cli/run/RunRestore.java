@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.backup.PostgresDump;
-import io.unidatum.exchange.cli.operator.journal.OldJournals;
 import io.unidatum.exchange.cli.operator.recovery.losses.Repair;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.protocol.MemberEndpoints;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /** Reads the journal in a node's folder, verifying each frame's sequence and chained hash. Not reusable. */
-final class FolderJournal {
+public final class FolderJournal {
     private final FrameReader frame = new FrameReader();
     private final Path nodeDir;
     private final long after;
@@ -21,14 +21,14 @@ final class FolderJournal {
 
     private long firstSequence;
 
-    FolderJournal(final Path nodeDir, final long after, final JournalHandler handler) {
+    public FolderJournal(final Path nodeDir, final long after, final JournalHandler handler) {
         this.nodeDir = nodeDir;
         this.after = after;
         this.handler = handler;
     }
 
     /** Delivers the events, and returns the sequence of the first, or 0 if there is none. */
-    long read() {
+    public long read() {
         final JournalFiles files = JournalFiles.open(nodeDir.resolve("archive"))
                 .orElseThrow(() -> new UserError(nodeDir + " has no journal, or this user cannot read it"));
         try {

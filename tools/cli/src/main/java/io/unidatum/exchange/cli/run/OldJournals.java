@@ -1,6 +1,7 @@
-package io.unidatum.exchange.cli.operator.journal;
+package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
+import io.unidatum.exchange.cli.operator.journal.FolderJournal;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.sbe.event.AccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.AccountLimitsChangedDecoder;
@@ -16,7 +17,7 @@ import org.agrona.DirectBuffer;
  * Finds out whether the nodes that a restore replaces have changes of permissions that PostgreSQL lacks. The script
  * {@code deploy/restore/losses.sh} decides the same for nodes on other machines.
  */
-public final class OldJournals implements JournalHandler {
+final class OldJournals implements JournalHandler {
     private static final Set<Integer> CHANGES_OF_PERMISSIONS = Set.of(
             ApiKeyChangedDecoder.TEMPLATE_ID,
             SpendingLimitChangedDecoder.TEMPLATE_ID,
@@ -33,7 +34,7 @@ public final class OldJournals implements JournalHandler {
      *
      * @param ledgerSequence the end of the old ledger; 0 if it is empty or cannot be read.
      */
-    public static boolean hideChanges(final List<Path> nodes, final long ledgerSequence, final long backupSequence) {
+    static boolean hideChanges(final List<Path> nodes, final long ledgerSequence, final long backupSequence) {
         if (ledgerSequence == 0) {
             return true;
         }
