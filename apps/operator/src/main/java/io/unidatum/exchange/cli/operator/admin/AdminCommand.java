@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
+import io.unidatum.exchange.cli.base.CommandGroup;
 import io.unidatum.exchange.cli.operator.admin.accounts.AccountActions;
 import io.unidatum.exchange.cli.operator.admin.accounts.ApiKeyAction;
 import io.unidatum.exchange.cli.operator.admin.accounts.CancelOrderAction;
@@ -29,9 +30,6 @@ import io.unidatum.exchange.cli.operator.admin.withdrawals.EndWithdrawalAction;
 import io.unidatum.exchange.cli.operator.admin.withdrawals.WithdrawalActions;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange admin}: the parent command of the operator actions. */
 @Command(
@@ -92,12 +90,4 @@ import picocli.CommandLine.Spec;
             RetentionActions.Space.class,
             ShowCommand.class
         })
-public final class AdminCommand implements Runnable, UsesRunningSettings {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "give an action, such as 'exchange admin show accounts'");
-    }
-}
+public final class AdminCommand extends CommandGroup implements UsesRunningSettings {}

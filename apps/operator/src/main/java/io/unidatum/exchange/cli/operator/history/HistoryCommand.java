@@ -1,9 +1,7 @@
 package io.unidatum.exchange.cli.operator.history;
 
+import io.unidatum.exchange.cli.base.CommandGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange history}: the parent command of the actions on the history archive. */
 @Command(
@@ -15,14 +13,4 @@ import picocli.CommandLine.Spec;
             RestorePeriodsCommand.class,
             VerifyFilesCommand.class
         })
-public final class HistoryCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(spec.commandLine().getErr());
-        throw new ParameterException(
-                spec.commandLine(), "give an action: 'exchange history list', 'archive', 'restore' or 'verify'");
-    }
-}
+public final class HistoryCommand extends CommandGroup {}

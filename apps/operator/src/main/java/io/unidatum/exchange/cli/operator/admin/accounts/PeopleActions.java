@@ -6,6 +6,7 @@ import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Customer;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
+import io.unidatum.exchange.cli.base.CommandGroup;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
@@ -27,11 +28,8 @@ import java.sql.SQLException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange admin people}: support actions for registered customers. */
 @Command(
@@ -50,16 +48,7 @@ import picocli.CommandLine.Spec;
             PeopleActions.Approve.class,
             PeopleActions.Reject.class
         })
-public final class PeopleActions implements Runnable, UsesRunningSettings {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "give an action, such as 'exchange admin people find ann@example.com'");
-    }
-
+public final class PeopleActions extends CommandGroup implements UsesRunningSettings {
     /** Base class that opens the support records and converts refusals into user errors. */
     abstract static class PeopleAction extends AdminAction {
         @Mixin

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin.funds;
 
+import io.unidatum.exchange.cli.base.CommandGroup;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.ActionForm;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
@@ -18,11 +19,8 @@ import java.sql.SQLException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange admin held}: lists, releases or rejects the items that custody has put on hold. */
 @Command(
@@ -33,15 +31,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {"", "Example: exchange admin held release 7 --reason \"compared with the explorer\""},
         subcommands = {HeldActions.Listing.class, HeldActions.Release.class, HeldActions.Reject.class})
-public final class HeldActions implements Runnable, UsesRunningSettings {
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "give an action, such as 'exchange admin held list'");
-    }
-
+public final class HeldActions extends CommandGroup implements UsesRunningSettings {
     abstract static class HeldAction extends AdminAction implements UsesRunningSettings {
         @Mixin
         private PostgresSettings postgres;
