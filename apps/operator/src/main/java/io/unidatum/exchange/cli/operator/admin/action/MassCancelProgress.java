@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.admin.action;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.state.StateSource;
-import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.SnapshotMessageHandler;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.PurgeStateDecoder;
@@ -12,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 
 /** Reads from a node's reference data whether the slices of an operator's mass cancel are still being executed. */
-public final class MassCancelProgress implements JournalHandler, SnapshotMessageHandler {
+public final class MassCancelProgress implements SnapshotMessageHandler {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_STALL_S = 60;
 
@@ -66,19 +65,4 @@ public final class MassCancelProgress implements JournalHandler, SnapshotMessage
             isRunning |= purge.coversBuys() == BooleanType.TRUE || purge.coversSells() == BooleanType.TRUE;
         }
     }
-
-    @Override
-    public void onEvent(
-            final long eventSequence,
-            final long eventTime,
-            final int templateId,
-            final DirectBuffer buffer,
-            final int offset,
-            final int blockLength,
-            final int version) {
-        throw new UserError("the nodes decline queries, and the journal does not show when a mass cancel ends");
-    }
-
-    @Override
-    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {}
 }
