@@ -10,16 +10,6 @@ import picocli.CommandLine.Option;
 
 /** The command line options that specify new capacity limits. */
 public final class CapacityOptions {
-    private static final String ORDERS = "--orders";
-    private static final String ACCOUNTS = "--accounts";
-    private static final String BALANCES = "--balances";
-    private static final String POSITIONS = "--positions";
-    private static final String API_KEYS = "--api-keys";
-    private static final String SPENDING_LIMITS = "--spending-limits";
-    private static final String CONNECTIONS = "--connections";
-    private static final String WITHDRAWALS = "--withdrawals";
-    private static final String REQUESTS = "--requests";
-    private static final String DEPOSIT_IDS = "--deposit-ids";
 
     @Option(
             names = "--profile",
@@ -27,34 +17,34 @@ public final class CapacityOptions {
             description = "Start from the default limits of small or server")
     private CapacityProfile profile;
 
-    @Option(names = ORDERS, paramLabel = "N", description = "Maximum open orders")
+    @Option(names = "--orders", paramLabel = "N", description = "Maximum open orders")
     private Long orders;
 
-    @Option(names = ACCOUNTS, paramLabel = "N", description = "Maximum accounts, including sub-accounts")
+    @Option(names = "--accounts", paramLabel = "N", description = "Maximum accounts, including sub-accounts")
     private Long accounts;
 
-    @Option(names = BALANCES, paramLabel = "N", description = "Maximum non-zero balances")
+    @Option(names = "--balances", paramLabel = "N", description = "Maximum non-zero balances")
     private Long balances;
 
-    @Option(names = POSITIONS, paramLabel = "N", description = "Maximum positions, one per account and market")
+    @Option(names = "--positions", paramLabel = "N", description = "Maximum positions, one per account and market")
     private Long positions;
 
-    @Option(names = API_KEYS, paramLabel = "N", description = "Maximum API keys, including sessions")
+    @Option(names = "--api-keys", paramLabel = "N", description = "Maximum API keys, including sessions")
     private Long apiKeys;
 
-    @Option(names = SPENDING_LIMITS, paramLabel = "N", description = "Maximum spending limits of API keys")
+    @Option(names = "--spending-limits", paramLabel = "N", description = "Maximum spending limits of API keys")
     private Long spendingLimits;
 
-    @Option(names = CONNECTIONS, paramLabel = "N", description = "Maximum logical connections")
+    @Option(names = "--connections", paramLabel = "N", description = "Maximum logical connections")
     private Long connections;
 
-    @Option(names = WITHDRAWALS, paramLabel = "N", description = "Maximum open withdrawals")
+    @Option(names = "--withdrawals", paramLabel = "N", description = "Maximum open withdrawals")
     private Long withdrawals;
 
-    @Option(names = REQUESTS, paramLabel = "N", description = "Maximum remembered requests")
+    @Option(names = "--requests", paramLabel = "N", description = "Maximum remembered requests")
     private Long requests;
 
-    @Option(names = DEPOSIT_IDS, paramLabel = "N", description = "Maximum remembered deposit ids")
+    @Option(names = "--deposit-ids", paramLabel = "N", description = "Maximum remembered deposit ids")
     private Long depositIds;
 
     boolean isEmpty() {
@@ -89,19 +79,9 @@ public final class CapacityOptions {
                 : present.profile().limitsFor(usage);
     }
 
+    /** Each option is named after its resource. */
     public static String optionOf(final Resource resource) {
-        return switch (resource) {
-            case ORDERS -> ORDERS;
-            case ACCOUNTS -> ACCOUNTS;
-            case BALANCES -> BALANCES;
-            case POSITIONS -> POSITIONS;
-            case API_KEYS -> API_KEYS;
-            case SPENDING_LIMITS -> SPENDING_LIMITS;
-            case CONNECTIONS -> CONNECTIONS;
-            case WITHDRAWALS -> WITHDRAWALS;
-            case REQUESTS -> REQUESTS;
-            case DEPOSIT_IDS -> DEPOSIT_IDS;
-        };
+        return "--" + resource.label().replace('_', '-');
     }
 
     private Long given(final Resource resource) {
