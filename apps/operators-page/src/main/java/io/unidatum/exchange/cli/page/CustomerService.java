@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.page;
 
 import io.unidatum.exchange.accounts.RequestRefusal;
 import io.unidatum.exchange.accounts.SupportRequests;
+import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.AdminRunner;
 import io.unidatum.exchange.runtime.bank.CustomerReference;
@@ -89,6 +90,7 @@ final class CustomerService {
         if (number >= 0) {
             searches.add("by-number");
         }
+        final PaymentId payment = new PaymentId(text);
         final long quoted =
                 CustomerReference.accountsIn(text).stream().findFirst().orElse(-1L);
         return queries.query(
@@ -102,9 +104,9 @@ final class CustomerService {
                         "number",
                         number,
                         "hash",
-                        AdminRunner.transactionId(text),
+                        payment.hex(),
                         "ids",
-                        "{" + String.join(",", AdminRunner.paymentIds(text)) + "}",
+                        "{" + String.join(",", payment.storedIds()) + "}",
                         "quoted",
                         quoted,
                         "words",

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.cli.operator.admin;
 
 import io.unidatum.exchange.cli.bank.ImportPreview;
-import io.unidatum.exchange.cli.bank.PaymentId;
 import io.unidatum.exchange.cli.bank.statement.BankFile;
 import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.base.UserError;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
@@ -189,16 +187,6 @@ public final class AdminRunner implements AutoCloseable {
     /** Returns the items that custody is holding for an operator's decision. */
     public List<HeldDecisions.Entry> held() {
         return checks.held();
-    }
-
-    /** Returns the ids, in hex, under which a deposit or payment with this reference may be recorded. */
-    public static Set<String> paymentIds(final String reference) {
-        return new PaymentId(reference).storedIds();
-    }
-
-    /** Returns the id, in hex, under which a deposit or payment with this reference is recorded today. */
-    public static String transactionId(final String reference) {
-        return new PaymentId(reference).hex();
     }
 
     /** Returns the status of the cluster session. */

@@ -9,7 +9,6 @@ import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -120,17 +119,7 @@ public final class MonitorCommand extends ClusterCommand implements UsesRunningS
     }
 
     private List<MonitoredProcess> processes() {
-        return MonitoredProcess.all(cluster.members(), gateways == null ? knownGateways() : gateways, gateway);
-    }
-
-    private List<String> knownGateways() {
-        if (!gatewayStatus.all().isEmpty()) {
-            return gatewayStatus.all();
-        }
-        final List<String> endpoints = new ArrayList<>();
-        for (int copy = 0; copy < copies.gateways; copy++) {
-            endpoints.add(network.connectHost() + ":" + (gateway.ctx.restPort + copy));
-        }
-        return endpoints;
+        final List<String> known = gatewayStatus.orLocal(network.connectHost(), gateway.ctx.restPort, copies.gateways);
+        return MonitoredProcess.all(cluster.members(), gateways == null ? known : gateways, gateway);
     }
 }

@@ -260,14 +260,12 @@ public final class Bootstrap {
     private static boolean apply(final OperatorClient client, final List<AdminRequest> requests) {
         boolean isNew = false;
         for (int first = 0; first < requests.size(); first += BATCH_SIZE) {
-            isNew |= applyBatch(
-                    client, requests.subList(first, Math.min(requests.size(), first + BATCH_SIZE)), ALREADY_APPLIED);
+            isNew |= applyBatch(client, requests.subList(first, Math.min(requests.size(), first + BATCH_SIZE)));
         }
         return isNew;
     }
 
-    private static boolean applyBatch(
-            final OperatorClient client, final List<AdminRequest> requests, final Set<RejectReason> alreadyApplied) {
+    private static boolean applyBatch(final OperatorClient client, final List<AdminRequest> requests) {
         boolean isNew = false;
         final List<CompletableFuture<CommandResult>> results =
                 requests.stream().map(client::send).toList();
@@ -279,7 +277,7 @@ public final class Bootstrap {
                 throw new UserError(
                         "the exchange cannot be set up: " + ex.getCause().getMessage());
             }
-            if (reason != RejectReason.NONE && !alreadyApplied.contains(reason)) {
+            if (reason != RejectReason.NONE && !ALREADY_APPLIED.contains(reason)) {
                 throw new UserError("the exchange cannot be set up: " + Rejects.explain(reason));
             }
             isNew |= reason == RejectReason.NONE;

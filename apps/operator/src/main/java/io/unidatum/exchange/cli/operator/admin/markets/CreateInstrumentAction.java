@@ -114,7 +114,7 @@ public final class CreateInstrumentAction extends AdminAction {
         notes.addAll(opening.warnings(view, state()));
         applyAndReport(
                 client,
-                request(view, name, terms, rules.band(), opening),
+                request(name, terms, rules.band(), opening),
                 "Instrument " + name + " is created: " + facts(terms, rules) + ". It " + opening.describe(),
                 notes);
         if (!rules.equals(MarketRules.withBand(rules.band()))) {
@@ -147,11 +147,7 @@ public final class CreateInstrumentAction extends AdminAction {
     }
 
     private AdminRequest request(
-            final ExchangeView view,
-            final String name,
-            final MarketTerms terms,
-            final int protectionBand,
-            final Opening opening) {
+            final String name, final MarketTerms terms, final int protectionBand, final Opening opening) {
         final InstrumentDefinition definition = new InstrumentDefinition(
                 instrumentId,
                 name,
