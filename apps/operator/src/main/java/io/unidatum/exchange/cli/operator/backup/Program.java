@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** Runs an external program with a timeout. */
-final class Program {
+public final class Program {
     private static final int MAX_OUTPUT_LENGTH = 1_000;
     private static final int MAX_CAPTURED_BYTES = 16 * 1024 * 1024;
     private static final List<String> USER_NAMESPACE = List.of("unshare", "-U");
@@ -36,7 +36,8 @@ final class Program {
     }
 
     /** Works like {@link #run}, and returns the program's standard output. */
-    static String output(final List<String> command, final Map<String, String> environment, final Duration timeout)
+    public static String output(
+            final List<String> command, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {
         return execute(new ProcessBuilder(command), environment, timeout);
     }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.cli.operator.preflight;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.unidatum.exchange.cli.operator.backup.Program;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.io.IOException;
@@ -9,8 +10,10 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** Checks the machine's address, memory, open file limit, shared memory and clock. */
 record MachineCheck(Set<HostProcess> parts, Findings findings) {
@@ -19,7 +22,7 @@ record MachineCheck(Set<HostProcess> parts, Findings findings) {
     private static final String CLOCK = "clock";
     private static final long GIB = 1L << 30;
     private static final long MIN_OPEN_FILES = 4_096;
-    private static final long PROGRAM_S = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     void address(final String bindHost, final MemberEndpoints member) {
         if (!RequiredPorts.isLocalAddress(bindHost)) {
@@ -76,7 +79,7 @@ record MachineCheck(Set<HostProcess> parts, Findings findings) {
     }
 
     /** Checks clock synchronisation. Every host needs it, because a node with a wrong clock cannot lead. */
-    void clock() {
+    void clock() throws InterruptedException {
         final String synced = outputOf("timedatectl", "show", "--property=NTPSynchronized", "--value");
         switch (synced) {
             case "yes" -> findings.ok(CLOCK, "it is synchronised");
@@ -85,21 +88,10 @@ record MachineCheck(Set<HostProcess> parts, Findings findings) {
         }
     }
 
-    private static String outputOf(final String... command) {
+    private static String outputOf(final String... command) throws InterruptedException {
         try {
-            final Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!process.waitFor(PROGRAM_S, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return "";
-            }
-            return new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.US_ASCII)
-                    .strip();
+            return Program.output(List.of(command), Map.of(), TIMEOUT).strip();
         } catch (final IOException ex) {
-            return "";
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
             return "";
         }
     }

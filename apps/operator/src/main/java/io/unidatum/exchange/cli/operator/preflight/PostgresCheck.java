@@ -1,9 +1,8 @@
 package io.unidatum.exchange.cli.operator.preflight;
 
+import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -32,13 +31,12 @@ final class PostgresCheck {
     }
 
     void run(final DataSource server, final String address) {
-        try (Connection connection = server.getConnection();
-                Statement statement = connection.createStatement()) {
-            version(statement, address);
-            durability(statement);
-            encryption(statement);
+        try (Connection connection = server.getConnection()) {
+            version(connection, address);
+            durability(connection);
+            encryption(connection);
             new LockTableCheck(findings).run(connection);
-            clock(statement);
+            clock(connection);
         } catch (final SQLException ex) {
             findings.fail(
                     POSTGRES,
@@ -47,18 +45,17 @@ final class PostgresCheck {
         }
     }
 
-    private void version(final Statement statement, final String address) throws SQLException {
-        final int version = Integer.parseInt(text(statement, "SHOW server_version_num")) / VERSION_UNIT;
+    private void version(final Connection connection, final String address) throws SQLException {
+        final int version = Integer.parseInt(text(connection, "SHOW server_version_num")) / VERSION_UNIT;
         if (version < MIN_VERSION) {
             findings.fail(POSTGRES, "version " + version + ": install " + MIN_VERSION + " or later");
         } else if (createsTables
-                && !"t"
-                        .equals(text(
-                                statement,
-                                "SELECT has_database_privilege(current_user, current_database(), 'CREATE')"
-                                        + " AND has_schema_privilege(current_user, 'public', 'CREATE')"))) {
+                && !Sql.is(
+                        connection,
+                        "SELECT has_database_privilege(current_user, current_database(), 'CREATE')"
+                                + " AND has_schema_privilege(current_user, 'public', 'CREATE')")) {
             findings.fail(POSTGRES, "the user may not create tables: make it the database's owner");
-        } else if (createsTables && "t".equals(text(statement, "SELECT pg_is_in_recovery()"))) {
+        } else if (createsTables && Sql.is(connection, "SELECT pg_is_in_recovery()")) {
             findings.warn(
                     POSTGRES, address + " has only a replica, to which nothing can be written until its promotion");
         } else {
@@ -66,40 +63,37 @@ final class PostgresCheck {
         }
     }
 
-    private void durability(final Statement statement) throws SQLException {
+    private void durability(final Connection connection) throws SQLException {
         for (final String setting : new String[] {"fsync", "full_page_writes"}) {
-            if (!"on".equals(text(statement, "SHOW " + setting))) {
+            if (!"on".equals(text(connection, "SHOW " + setting))) {
                 findings.fail(POSTGRES, setting + " is off: a power failure can destroy the database. Switch it on");
             }
         }
-        final String commit = text(statement, "SHOW synchronous_commit");
+        final String commit = text(connection, "SHOW synchronous_commit");
         if (!COMMITS_ON_DISK.contains(commit)) {
             findings.fail(
                     POSTGRES,
                     "synchronous_commit=" + commit + ": settlement could know more than the database. Set it to on");
         }
-        if (text(statement, "SHOW synchronous_standby_names").isEmpty()) {
+        if (text(connection, "SHOW synchronous_standby_names").isEmpty()) {
             findings.warn(
                     POSTGRES,
                     "no synchronous standby: if the server's disk fails, the ledger since the last backup is lost");
         }
     }
 
-    private void encryption(final Statement statement) throws SQLException {
-        if (!"t".equals(text(statement, "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))) {
+    private void encryption(final Connection connection) throws SQLException {
+        if (!Sql.is(connection, "SELECT EXISTS (SELECT FROM pg_stat_ssl WHERE pid = pg_backend_pid() AND ssl)")) {
             findings.warn(
                     POSTGRES, "the connection is in plaintext: switch on TLS and set POSTGRES_SSL_ROOT_CERT_FILE");
         }
     }
 
     /** Compares the local clock with the database server's. */
-    private void clock(final Statement statement) throws SQLException {
+    private void clock(final Connection connection) throws SQLException {
         final Instant before = Instant.now();
-        final Instant theirs;
-        try (ResultSet row = statement.executeQuery("SELECT extract(epoch FROM clock_timestamp()) * 1000")) {
-            row.next();
-            theirs = Instant.ofEpochMilli((long) row.getDouble(1));
-        }
+        final Instant theirs = Sql.find(connection, "SELECT clock_timestamp()", row -> row.getTimestamp(1)
+                .toInstant());
         final Duration roundTrip = Duration.between(before, Instant.now());
         final long skewMs =
                 Duration.between(before.plus(roundTrip.dividedBy(2)), theirs).toMillis();
@@ -110,9 +104,7 @@ final class PostgresCheck {
         }
     }
 
-    private static String text(final Statement statement, final String query) throws SQLException {
-        try (ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getString(1) : "";
-        }
+    private static String text(final Connection connection, final String query) throws SQLException {
+        return Sql.find(connection, query, row -> row.getString(1));
     }
 }

@@ -9,7 +9,6 @@ import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
-import io.unidatum.exchange.cli.settings.BindSettings;
 import io.unidatum.exchange.cli.settings.ClusterCommand;
 import io.unidatum.exchange.cli.settings.ComponentSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
@@ -142,7 +141,7 @@ public final class PreflightCommand extends ClusterCommand
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         final Set<HostProcess> parts = HostProcess.of(processes);
         LogConfigurator.level("error");
         final Findings findings = new Findings(out());
@@ -172,7 +171,7 @@ public final class PreflightCommand extends ClusterCommand
         }
     }
 
-    private void machine(final Set<HostProcess> parts, final Findings findings) {
+    private void machine(final Set<HostProcess> parts, final Findings findings) throws InterruptedException {
         final MachineCheck machine = new MachineCheck(parts, findings);
         machine.address(
                 network.bindHost,
@@ -224,22 +223,13 @@ public final class PreflightCommand extends ClusterCommand
                             .tcp(host, marketData.get().statusPort, "MARKET_DATA_STATUS_PORT"));
         }
         if (parts.contains(HostProcess.LEDGER)) {
-            check.run(
-                    HostProcess.LEDGER,
-                    at + ledger.adapter.statusPort,
-                    new RequiredPorts().tcp(host, ledger.adapter.statusPort, "LEDGER_STATUS_PORT"));
+            check.run(HostProcess.LEDGER, host, ledger.adapter.statusPort, "LEDGER_STATUS_PORT");
         }
         if (parts.contains(HostProcess.ACCOUNTS)) {
-            check.run(
-                    HostProcess.ACCOUNTS,
-                    at + accounts.get().port,
-                    new RequiredPorts().tcp(host, accounts.get().port, "ACCOUNTS_PORT"));
+            check.run(HostProcess.ACCOUNTS, host, accounts.get().port, "ACCOUNTS_PORT");
         }
         if (parts.contains(HostProcess.VAULT)) {
-            check.run(
-                    HostProcess.VAULT,
-                    at + vault.get().port,
-                    new RequiredPorts().tcp(host, vault.get().port, "VAULT_PORT"));
+            check.run(HostProcess.VAULT, host, vault.get().port, "VAULT_PORT");
         }
         if (parts.contains(HostProcess.GATE)) {
             check.run(
@@ -250,16 +240,10 @@ public final class PreflightCommand extends ClusterCommand
                             .tcp(host, gate.get().statusPort, "DECOIN_GATE_STATUS_PORT"));
         }
         if (parts.contains(HostProcess.DESK)) {
-            check.run(
-                    HostProcess.DESK,
-                    BindSettings.connectHost(desk.host) + ":" + desk.port,
-                    new RequiredPorts().tcp(desk.host, desk.port, "DESK_PORT"));
+            check.run(HostProcess.DESK, desk.host, desk.port, "DESK_PORT");
         }
         if (parts.contains(HostProcess.BACKUPS)) {
-            check.run(
-                    HostProcess.BACKUPS,
-                    at + backup.statusPort,
-                    new RequiredPorts().tcp(host, backup.statusPort, "BACKUP_STATUS_PORT"));
+            check.run(HostProcess.BACKUPS, host, backup.statusPort, "BACKUP_STATUS_PORT");
         }
     }
 
@@ -330,7 +314,7 @@ public final class PreflightCommand extends ClusterCommand
         check.others(folder);
     }
 
-    private void servers(final Set<HostProcess> parts, final Findings findings) {
+    private void servers(final Set<HostProcess> parts, final Findings findings) throws InterruptedException {
         if (usesPostgres(parts)) {
             new PostgresCheck(findings, parts.contains(HostProcess.LEDGER) || parts.contains(HostProcess.ACCOUNTS))
                     .run(postgres.connections(data, "preflight"), postgres.server.host);
@@ -359,7 +343,7 @@ public final class PreflightCommand extends ClusterCommand
         }
     }
 
-    private void backups(final Findings findings) {
+    private void backups(final Findings findings) throws InterruptedException {
         backupTargets(findings);
         if (backup.usesPgBackRest()) {
             pgBackRest(findings);
@@ -370,7 +354,7 @@ public final class PreflightCommand extends ClusterCommand
                 "backups", "each one dumps the whole database, which suits only a small one: see BACKUP_POSTGRES");
     }
 
-    private void backupTargets(final Findings findings) {
+    private void backupTargets(final Findings findings) throws InterruptedException {
         try {
             BackupCheck.folder(backup.folder(data));
             findings.ok("BACKUP_FOLDER", "can be written");
@@ -387,12 +371,10 @@ public final class PreflightCommand extends ClusterCommand
                             () -> findings.ok("BACKUP_REPOSITORY", "restic can open it"));
         } catch (final IOException ex) {
             findings.fail("BACKUP_REPOSITORY", ex.getMessage());
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
         }
     }
 
-    private void pgBackRest(final Findings findings) {
+    private void pgBackRest(final Findings findings) throws InterruptedException {
         try {
             BackupCheck.pgBackRest(backup, backupKey.required(data), data, postgres.connections(data, "preflight"))
                     .ifPresentOrElse(
@@ -401,12 +383,10 @@ public final class PreflightCommand extends ClusterCommand
                                     "pgBackRest", "can read its repository, and PostgreSQL archives its WAL"));
         } catch (final IOException | SQLException | UserError ex) {
             findings.fail("pgBackRest", ex.getMessage());
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
         }
     }
 
-    private void dump(final Findings findings) {
+    private void dump(final Findings findings) throws InterruptedException {
         try {
             new PostgresDump(postgres, data).test();
             findings.ok("pg_dump", "has the server's version, and can read the whole database");
@@ -415,8 +395,6 @@ public final class PreflightCommand extends ClusterCommand
                     ". POSTGRES_USER must be a member of every role that owns tables: " + "GRANT gateway TO exchange";
             final String reason = String.valueOf(ex.getMessage());
             findings.fail("pg_dump", reason + (reason.contains("permission denied") ? grant : ""));
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
         }
     }
 
