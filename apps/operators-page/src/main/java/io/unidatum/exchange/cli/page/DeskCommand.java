@@ -121,7 +121,7 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
                 // Anyone can already use the test accounts of this exchange, so it is safe to print an invitation.
                 final Invitation invitation =
                         new Invitation("developer", EnumSet.allOf(OperatorRole.class), System.currentTimeMillis());
-                print("The operators' page, link valid for an hour: " + link(key, invitation));
+                report("The operators' page, link valid for an hour: " + link(key, invitation));
             }
             return running;
         });
@@ -141,7 +141,7 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
         if (mayChoosePort()) {
             desk.port = portFile().read().orElse(desk.port);
         }
-        print(link(key, invitation));
+        report(link(key, invitation));
     }
 
     /** The vault that {@code run} starts has the same default port. */
@@ -155,11 +155,6 @@ public final class DeskCommand extends ClusterCommand implements UsesRunningSett
 
     private Path folder() {
         return data.dataDir().resolve("desk");
-    }
-
-    private void print(final String line) {
-        out().println(line);
-        out().flush();
     }
 
     private String link(final Ed25519Key key, final Invitation invitation) {

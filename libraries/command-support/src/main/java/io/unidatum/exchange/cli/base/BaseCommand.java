@@ -13,4 +13,10 @@ public abstract class BaseCommand implements Callable<Integer> {
     protected final PrintWriter out() {
         return spec.commandLine().getOut();
     }
+
+    /** Prints a line at once, because the next step may take long. */
+    protected final void report(final String line) {
+        out().println(line);
+        out().flush();
+    }
 }

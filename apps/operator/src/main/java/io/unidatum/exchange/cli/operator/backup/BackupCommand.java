@@ -93,8 +93,7 @@ public final class BackupCommand extends ClusterCommand implements UsesRunningSe
             } catch (final CancellationException ex) {
                 return 0;
             } catch (final IOException | RuntimeException ex) {
-                out().println(Backups.reason(ex) + "; trying again in " + everySeconds + " s");
-                out().flush();
+                report(Backups.reason(ex) + "; trying again in " + everySeconds + " s");
             }
             try {
                 stop.await(everySeconds, TimeUnit.SECONDS);

@@ -306,8 +306,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         }
         final DatabaseRestore database =
                 new DatabaseRestore(source, () -> key.required(data), settings.pgBackRestConfig(data));
-        out().println("  PostgreSQL: " + (until == null ? database.describe() : "until " + until));
-        out().flush();
+        report("  PostgreSQL: " + (until == null ? database.describe() : "until " + until));
         return database;
     }
 

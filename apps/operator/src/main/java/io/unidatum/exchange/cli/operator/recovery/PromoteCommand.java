@@ -273,9 +273,4 @@ public final class PromoteCommand extends ClusterCommand implements UsesRunningS
         out().flush();
         return true;
     }
-
-    private void report(final String line) {
-        out().println(line);
-        out().flush();
-    }
 }

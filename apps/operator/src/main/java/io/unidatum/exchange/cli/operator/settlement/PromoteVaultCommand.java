@@ -60,9 +60,4 @@ public final class PromoteVaultCommand extends DataCommand implements UsesRunnin
                     "PostgreSQL cannot be used, and only it knows whether the standby is current: " + ex.getMessage());
         }
     }
-
-    private void report(final String line) {
-        out().println(line);
-        out().flush();
-    }
 }

@@ -72,7 +72,6 @@ public final class TestDecoinCommand extends BaseCommand {
 
     private void print(final Finding finding) {
         hasFailed |= finding.verdict() == Finding.Verdict.FAILED;
-        out().println("  " + finding);
-        out().flush();
+        report("  " + finding);
     }
 }

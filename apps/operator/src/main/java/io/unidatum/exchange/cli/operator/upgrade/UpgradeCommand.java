@@ -104,11 +104,6 @@ public final class UpgradeCommand extends ClusterCommand implements UsesRunningS
         }
     }
 
-    private void report(final String line) {
-        out().println(line);
-        out().flush();
-    }
-
     private void confirm() {
         final Console terminal = System.console();
         if (terminal == null) {

@@ -103,8 +103,7 @@ public final class ClusterActions {
         @Override
         public void run(final OperatorClient client) {
             final SnapshotPauses pauses = SnapshotPauses.request(client, cluster.members());
-            out().println("All nodes are taking a snapshot");
-            out().flush();
+            report("All nodes are taking a snapshot");
             pauses.report(out()::println);
         }
     }
