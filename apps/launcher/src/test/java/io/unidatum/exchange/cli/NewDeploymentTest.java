@@ -1,7 +1,9 @@
 package io.unidatum.exchange.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,12 +23,13 @@ class NewDeploymentTest {
     private Path folder;
 
     @Test
-    void shouldReadSecretsCorrectlyOnlyInAFolderThatThisVersionCreates() throws IOException {
+    void shouldReadAnAmbiguousSecretOnlyOnceTheSyntaxIsDeclared() throws IOException {
         final String line = PASSWORD + "=ab#cd";
-        final Path old = Files.createDirectories(folder.resolve("old/secrets")).getParent();
-        assertThat(load(line, "run", "--data-dir", old.toString()).find(PASSWORD))
-                .contains("ab");
-        assertThat(load(line, "run").find(PASSWORD)).contains("ab#cd");
+        assertThatThrownBy(() -> load(line, "run"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("SETTINGS_SYNTAX=compose");
+        final String declared = line + "\nSETTINGS_SYNTAX=compose";
+        assertThat(load(declared, "run").find(PASSWORD)).contains("ab#cd");
 
         final Path fresh = folder.resolve("data");
         for (int run = 0; run < 2; run++) {
@@ -35,7 +38,7 @@ class NewDeploymentTest {
         }
 
         assertThat(fresh.resolve("postgres/postgres.password")).hasContent("ab#cd");
-        assertThat(load(line, "ledger").find(PASSWORD)).contains("ab#cd");
+        assertThat(load(declared, "ledger").find(PASSWORD)).contains("ab#cd");
     }
 
     private SettingSource load(final String text, final String... args) throws IOException {
