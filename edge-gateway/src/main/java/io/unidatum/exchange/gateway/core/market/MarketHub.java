@@ -36,7 +36,7 @@ public final class MarketHub {
     private final OrderSource orders;
     private final BooleanSupplier isJournalLate;
     private volatile Status status = new Status(0, 0, 0);
-    private volatile long journalSequence;
+    private long journalSequence;
     private volatile long restartSequence;
 
     /**
@@ -67,11 +67,6 @@ public final class MarketHub {
     /** Whether books and trades, or optionally tickers, may be out of date. May be called from any thread. */
     public boolean isStale(final boolean withTickers) {
         return isJournalLate.getAsBoolean() || withTickers && status.isStale();
-    }
-
-    /** A global sequence that covers all events in the books and trades. May be called from any thread. */
-    public long journalSequence() {
-        return journalSequence;
     }
 
     /** A global sequence that covers all trades that the feed has not delivered. May be called from any thread. */

@@ -109,33 +109,6 @@ final class PreviewBook implements MatchListener<BookOrder> {
         return best != null && (side == BookSide.BUY ? best.price() <= worstTicks : best.price() >= worstTicks);
     }
 
-    /**
-     * Sizes a market buy by amount: spends the amount level by level, and any remainder at the worst price. As in the
-     * engine, resting orders that might not be able to trade are skipped.
-     *
-     * @param amount quote asset, without the fee.
-     * @param selfTrade the self-trade prevention mode.
-     */
-    long lotsFor(final BigInteger amount, final SelfTradePrevention selfTrade) {
-        final long max = instrument.maxOrderQuantity() / instrument.lotSize();
-        BigInteger rest = amount;
-        long lots = 0;
-        for (PriceLevel level = book.best(side.opposite());
-                level != null && level.price() * instrument.tickSize() <= worstPrice && lots < max;
-                level = book.worse(side.opposite(), level)) {
-            final BigInteger lotPrice = PreviewFill.value(level.price() * instrument.tickSize(), instrument.lotSize());
-            final long affordable = whole(rest.divide(lotPrice));
-            final long onOffer = onOffer(level, prevention(selfTrade) == Prevention.CANCEL_OLDEST);
-            if (affordable < onOffer) {
-                return Math.min(lots + affordable, max);
-            }
-            lots += onOffer;
-            rest = rest.subtract(lotPrice.multiply(BigInteger.valueOf(onOffer)));
-        }
-        final long beyond = whole(rest.divide(PreviewFill.value(worstPrice, instrument.lotSize())));
-        return lots >= max ? max : lots + Math.min(beyond, max - lots);
-    }
-
     @Override
     public void onMatch(final BookOrder maker, final BookOrder taker, final long price, final long quantity) {
         filledLots += quantity;
@@ -170,20 +143,6 @@ final class PreviewBook implements MatchListener<BookOrder> {
         hasOwn |= isOwn;
         offeredLots += isOwn || resting.reduceOnly() ? 0 : displayed;
         return offeredLots < wantedLots && ++orders < MAX_ORDERS;
-    }
-
-    private long onOffer(final PriceLevel level, final boolean withoutOwn) {
-        long lots = 0;
-        for (BookOrder maker = level.first(); maker != null; maker = maker.behind()) {
-            if (!maker.isGuarded() && !(withoutOwn && maker.owner() == firm)) {
-                lots += maker.leaves();
-            }
-        }
-        return lots;
-    }
-
-    private static long whole(final BigInteger value) {
-        return value.bitLength() < Long.SIZE ? value.longValue() : Long.MAX_VALUE;
     }
 
     private static Prevention prevention(final SelfTradePrevention value) {

@@ -119,10 +119,6 @@ public record OrderRecord(
         return state.filledNotional();
     }
 
-    public long fee() {
-        return state.fee();
-    }
-
     public long sequence() {
         return state.sequence();
     }
