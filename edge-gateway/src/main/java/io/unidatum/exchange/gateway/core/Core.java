@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.core;
 
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
-import io.unidatum.exchange.gateway.core.history.LedgerHistory;
+import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.Markets;
@@ -24,7 +24,7 @@ public record Core(
         Duration readWait,
         OrderFinder finder,
         TradingHistory history,
-        LedgerHistory ledger,
+        ExchangeHistory ledger,
         Markets markets,
         OrderEntry entry,
         AccountCommands commands,

@@ -23,8 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Serves historical queries from the ledger's tables, supplemented by the feed's latest trades and the read model. */
-public final class ExchangeHistory implements TradingHistory, LedgerHistory {
+/**
+ * Serves historical queries from the ledger's tables, supplemented by the feed's latest trades and the read model. The
+ * guarantees of {@link TradingHistory} also apply to the queries about account balances.
+ */
+public final class ExchangeHistory implements TradingHistory {
     private final History history;
     private final ReadModel readModel;
     private final OrderFinder orders;
@@ -120,7 +123,12 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                 });
     }
 
-    @Override
+    /**
+     * Returns an account's ledger entries. The entries of one event are never split across pages.
+     *
+     * @param withSubAccounts whether to include sub-accounts.
+     * @param asset null for all.
+     */
     public CompletableFuture<Page<LedgerEntry>> ledger(
             final long account,
             final boolean withSubAccounts,
@@ -151,14 +159,14 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                 account, minSequence, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset));
     }
 
-    @Override
+    /** Returns the total of its account and asset after each entry of a page from {@link #ledger}. */
     public CompletableFuture<Map<LedgerEntry, Long>> runningBalances(
             final long account, final boolean withSubAccounts, final Page<LedgerEntry> page) {
         return reach(account, withSubAccounts, 0, ExchangeHistory::lastChange)
                 .thenCompose(reached -> statements.running(reached.accounts(), page));
     }
 
-    @Override
+    /** Returns an account's totals before a time. Fails with HISTORY_ARCHIVED if they cannot be exact. */
     public CompletableFuture<Totals> totalsBefore(
             final long account, final boolean withSubAccounts, final long timeNs) {
         return reach(account, withSubAccounts, 0, ExchangeHistory::lastChange)
@@ -169,7 +177,11 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
         return statements.totalsBefore(reached.accounts(), timeNs, reached.lastSequence());
     }
 
-    @Override
+    /**
+     * Returns an account's totals at both ends of a period, on one page. Fails like {@link #totalsBefore}.
+     *
+     * @param asset null for all.
+     */
     public CompletableFuture<Page<StatementLine>> statement(
             final long account,
             final boolean withSubAccounts,
@@ -187,7 +199,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         .thenApply(lines -> new Page<>(lines, false, readModel.warning(), reached.viewSequence())));
     }
 
-    @Override
+    /** Returns the operator's instructions for deposits of an asset, or null if there are none. */
     public CompletableFuture<String> depositInstructions(final long account, final String asset) {
         return history == null
                 ? CompletableFuture.completedFuture(null)
@@ -195,7 +207,7 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         account, new History.Need(0, wait), connection -> DepositInstructions.of(connection, asset));
     }
 
-    @Override
+    /** Returns the transfers between the accounts of a master's firm. */
     public CompletableFuture<Page<TransferRow>> transfers(final long master, final Span span, final long minSequence) {
         return queryAccounts(
                         master,
@@ -214,18 +226,18 @@ public final class ExchangeHistory implements TradingHistory, LedgerHistory {
                         page -> found.archived().mark(page, TimedTable.ORDERS, filter.span(), OrderRecord::orderId)));
     }
 
-    @Override
+    /** Returns an account's deposits, oldest first. The span bounds {@link FundRow#cursor} and the credit time. */
     public CompletableFuture<Page<FundRow>> deposits(
             final long account, final boolean withSubAccounts, final Span span) {
         return funds(account, withSubAccounts, span, AccountTable.DEPOSITS);
     }
 
-    @Override
+    /** Returns an account's withdrawals, oldest first. The span bounds {@link FundRow#cursor} and the request time. */
     public CompletableFuture<Page<FundRow>> withdrawals(final long account, final Span span) {
         return funds(account, false, span, AccountTable.WITHDRAWALS);
     }
 
-    @Override
+    /** Returns the sum of an account's withdrawals of an asset since a time, without fees and failed withdrawals. */
     public CompletableFuture<Long> withdrawnSince(final long account, final int assetId, final long fromNs) {
         return queryAccounts(
                         account,

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
+import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
 import io.unidatum.exchange.gateway.core.history.LedgerEntry;
-import io.unidatum.exchange.gateway.core.history.LedgerHistory;
 import io.unidatum.exchange.gateway.core.history.Page;
 import io.unidatum.exchange.gateway.core.history.Totals;
 import io.unidatum.exchange.gateway.core.view.Span;
@@ -11,13 +11,13 @@ import java.util.concurrent.CompletableFuture;
 
 /** Carries the running balance of a statement from one page of its entries to the next. Serves one download. */
 final class RunningTotals {
-    private final LedgerHistory ledger;
+    private final ExchangeHistory ledger;
     private final long account;
     private final boolean includesFirm;
     private final Map<LedgerEntry, Long> ofPage = new HashMap<>();
     private CompletableFuture<Totals> totals;
 
-    RunningTotals(final LedgerHistory ledger, final long account, final boolean includesFirm) {
+    RunningTotals(final ExchangeHistory ledger, final long account, final boolean includesFirm) {
         this.ledger = ledger;
         this.account = account;
         this.includesFirm = includesFirm;
