@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.github.bucket4j.Bucket;
-import io.github.bucket4j.TimeMeter;
+import io.unidatum.exchange.gateway.core.share.TokenBuckets;
 import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
 import io.unidatum.exchange.sbe.common.ConnectionState;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -11,7 +11,6 @@ import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetDeadManTimerDecoder;
 import io.unidatum.exchange.sbe.order.SetFirmDeadManTimerDecoder;
 import java.nio.ByteOrder;
-import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
@@ -43,15 +42,14 @@ final class CommandLimits {
 
     CommandLimits(final LongUnaryOperator firmOf, final NanoClock clock) {
         this.firmOf = firmOf;
-        final TimeMeter time = new OrderRateLimit.ClockMeter(clock);
-        withdrawals = new Allowance(10, 100, time);
-        withdrawalsOfAll = new Allowance(100, 500, time);
-        withdrawalCancels = new Allowance(10, 100, time);
-        withdrawalCancelsOfAll = new Allowance(100, 500, time);
-        senders = new Allowance(100, 500, time);
-        timers = new Allowance(1_000, 5_000, time);
+        withdrawals = new Allowance(10, 100, clock);
+        withdrawalsOfAll = new Allowance(100, 500, clock);
+        withdrawalCancels = new Allowance(10, 100, clock);
+        withdrawalCancelsOfAll = new Allowance(100, 500, clock);
+        senders = new Allowance(100, 500, clock);
+        timers = new Allowance(1_000, 5_000, clock);
         // The burst lets a gateway reopen all connections of a firm at once after it has lost its cluster session.
-        connections = new Allowance(200, 2_000, time);
+        connections = new Allowance(200, 2_000, clock);
     }
 
     boolean tryAdmitWithdrawal(final long account) {
@@ -84,14 +82,9 @@ final class CommandLimits {
         private final ActiveAccounts<Bucket> buckets;
         private final UnaryOperator<Bucket> orNew;
 
-        Allowance(final int perSecond, final int burst, final TimeMeter time) {
+        Allowance(final int perSecond, final int burst, final NanoClock clock) {
             buckets = new ActiveAccounts<>(bucket -> bucket.getAvailableTokens() >= burst);
-            orNew = known -> known != null
-                    ? known
-                    : Bucket.builder()
-                            .withCustomTimePrecision(time)
-                            .addLimit(limit -> limit.capacity(burst).refillGreedy(perSecond, Duration.ofSeconds(1)))
-                            .build();
+            orNew = known -> known != null ? known : TokenBuckets.of(perSecond, burst, clock);
         }
 
         boolean tryTake(final long owner) {

@@ -1,9 +1,8 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import io.github.bucket4j.Bucket;
-import io.github.bucket4j.TimeMeter;
+import io.unidatum.exchange.gateway.core.share.TokenBuckets;
 import io.unidatum.exchange.gateway.core.view.ActiveAccounts;
-import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 import org.agrona.concurrent.NanoClock;
 
@@ -13,9 +12,7 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class OrderRateLimit {
 
-    private static final Duration SECOND = Duration.ofSeconds(1);
-
-    private final TimeMeter time;
+    private final NanoClock clock;
     private final Bucket all;
     private final int perSecond;
     private final int perAccountPerSecond;
@@ -35,7 +32,7 @@ public final class OrderRateLimit {
      */
     public OrderRateLimit(
             final int perSecond, final int perAccountPerSecond, final LongUnaryOperator firmOf, final NanoClock clock) {
-        this.time = new ClockMeter(clock);
+        this.clock = clock;
         this.firmOf = firmOf;
         this.perSecond = perSecond;
         this.perAccountPerSecond = perAccountPerSecond;
@@ -47,7 +44,7 @@ public final class OrderRateLimit {
 
     /** Creates an independent limiter with the same rates. */
     OrderRateLimit separate() {
-        return new OrderRateLimit(perSecond, perAccountPerSecond, firmOf, time::currentTimeNanos);
+        return new OrderRateLimit(perSecond, perAccountPerSecond, firmOf, clock);
     }
 
     /** Charges a group of orders, unless that exceeds a limit. Refused orders may still be charged to their firm. */
@@ -108,21 +105,6 @@ public final class OrderRateLimit {
     }
 
     private Bucket bucket(final int perSecond) {
-        return Bucket.builder()
-                .withCustomTimePrecision(time)
-                .addLimit(limit -> limit.capacity(perSecond).refillGreedy(perSecond, SECOND))
-                .build();
-    }
-
-    record ClockMeter(NanoClock clock) implements TimeMeter {
-        @Override
-        public long currentTimeNanos() {
-            return clock.nanoTime();
-        }
-
-        @Override
-        public boolean isWallClockBased() {
-            return false;
-        }
+        return TokenBuckets.of(perSecond, perSecond, clock);
     }
 }

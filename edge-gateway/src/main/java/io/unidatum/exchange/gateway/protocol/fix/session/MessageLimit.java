@@ -1,8 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.github.bucket4j.Bucket;
-import io.github.bucket4j.TimeMeter;
-import java.time.Duration;
+import io.unidatum.exchange.gateway.core.share.TokenBuckets;
 import org.agrona.concurrent.NanoClock;
 import quickfix.field.MsgType;
 
@@ -27,28 +26,9 @@ final class MessageLimit {
         DROP
     }
 
-    private record ClockMeter(NanoClock clock) implements TimeMeter {
-        @Override
-        public long currentTimeNanos() {
-            return clock.nanoTime();
-        }
-
-        @Override
-        public boolean isWallClockBased() {
-            return false;
-        }
-    }
-
     MessageLimit(final NanoClock clock) {
-        this.messages = bucket(clock);
-        this.cancels = bucket(clock);
-    }
-
-    private static Bucket bucket(final NanoClock clock) {
-        return Bucket.builder()
-                .addLimit(limit -> limit.capacity(PER_SECOND).refillGreedy(PER_SECOND, Duration.ofSeconds(1)))
-                .withCustomTimePrecision(new ClockMeter(clock))
-                .build();
+        this.messages = TokenBuckets.of(PER_SECOND, PER_SECOND, clock);
+        this.cancels = TokenBuckets.of(PER_SECOND, PER_SECOND, clock);
     }
 
     static boolean reducesRisk(final String type) {
