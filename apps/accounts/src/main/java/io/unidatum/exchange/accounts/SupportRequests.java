@@ -214,29 +214,12 @@ public final class SupportRequests {
     }
 
     /**
-     * Submits a support request.
+     * Submits a support request, with the dust that the owner gives up if it closes the account.
      *
      * @param email the new address of an e-mail change, otherwise null.
      * @param approvedBy the approver, or null if approval is still needed.
      * @return the request id.
      * @throws RequestRefusal if no registered user owns the account.
-     * @throws SQLException on a database error.
-     */
-    public long submit(
-            final long account,
-            final Kind kind,
-            final String email,
-            final String reason,
-            final String askedBy,
-            final String approvedBy)
-            throws SQLException {
-        return submit(account, kind, email, FundAmounts.NONE, reason, askedBy, approvedBy);
-    }
-
-    /**
-     * Submits a support request, with the dust that the owner gives up if it closes the account.
-     *
-     * @return the request id.
      * @throws SQLException on a database error.
      */
     public long submit(

@@ -16,17 +16,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
  */
 public record Receipt(
         long id, RejectReason rejectReason, boolean replayed, long events, long sequence, long timeNs, long leaves) {
-    /** Creates the receipt of a command that leaves nothing open. */
-    public Receipt(
-            final long id,
-            final RejectReason rejectReason,
-            final boolean replayed,
-            final long events,
-            final long sequence,
-            final long timeNs) {
-        this(id, rejectReason, replayed, events, sequence, timeNs, 0);
-    }
-
     static Receipt of(final CommandResult result) {
         return new Receipt(
                 result.orderId(),

@@ -36,10 +36,6 @@ public record RequestTime(long epochMs, long windowMs, boolean isFromClient, lon
         return new RequestTime(epochMs, windowMs, true, epochMs);
     }
 
-    public static RequestTime ofClient(final long epochMs) {
-        return ofClient(epochMs, DEFAULT_WINDOW_MS);
-    }
-
     /** For a request without a time, which cannot have reached this gateway's machine before the given time. */
     public static RequestTime notBefore(final long epochMs) {
         return new RequestTime(epochMs, DEFAULT_WINDOW_MS, false, epochMs);

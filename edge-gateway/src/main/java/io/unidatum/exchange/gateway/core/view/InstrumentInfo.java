@@ -6,7 +6,6 @@ import io.unidatum.exchange.client.view.InstrumentView;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Times;
-import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListingState;
 import java.util.Locale;
@@ -51,9 +50,7 @@ public record InstrumentInfo(
      * @param haltDurationNs the duration of the halt; 0 if it lasts until an operator ends it.
      * @param auctionDurationNs the duration of the reopening auction; 0 if trading resumes without one.
      */
-    public record CollarRules(int collar, long haltDurationNs, long auctionDurationNs) {
-        public static final CollarRules NONE = new CollarRules(0, 0, 0);
-    }
+    public record CollarRules(int collar, long haltDurationNs, long auctionDurationNs) {}
 
     /**
      * Whether an instrument is announced, listed or delisted.
@@ -61,43 +58,7 @@ public record InstrumentInfo(
      * @param opensAtNs the cluster time at which an announced instrument opens; 0 if there is none.
      * @param auctionDurationNs the duration of its opening auction; 0 if there is none.
      */
-    public record Listing(ListingState state, long opensAtNs, long auctionDurationNs) {
-        public static final Listing LISTED = new Listing(ListingState.LISTED, 0, 0);
-    }
-
-    /** Creates a listed instrument with the default minimum order value, whose joined name is its own. */
-    public InstrumentInfo(
-            final int instrumentId,
-            final String symbol,
-            final int baseAsset,
-            final int quoteAsset,
-            final String base,
-            final String quote,
-            final long tickSize,
-            final long lotSize,
-            final long maxOrderQuantity,
-            final int protectionBand,
-            final InstrumentStatus status,
-            final long statusUntilNs,
-            final CollarRules rules) {
-        this(
-                instrumentId,
-                symbol,
-                baseAsset,
-                quoteAsset,
-                base,
-                quote,
-                tickSize,
-                lotSize,
-                maxOrderQuantity,
-                protectionBand,
-                status,
-                statusUntilNs,
-                rules,
-                ProtocolLimits.MIN_NOTIONAL,
-                Listing.LISTED,
-                base + quote);
-    }
+    public record Listing(ListingState state, long opensAtNs, long auctionDurationNs) {}
 
     public static InstrumentInfo of(final InstrumentView view, final ExchangeView exchange) {
         return new InstrumentInfo(

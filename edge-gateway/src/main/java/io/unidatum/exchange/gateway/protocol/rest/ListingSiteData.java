@@ -10,7 +10,6 @@ import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.MarketResponses;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
-import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.common.Side;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,13 +43,13 @@ record ListingSiteData(Core core) {
             throw ApiError.unavailable("STARTING", "the gateway does not know all markets yet: try again in a moment");
         }
         return core.instruments().all().stream()
-                .filter(ListingSiteData::isListed)
+                .filter(InstrumentInfo::isListed)
                 .toList();
     }
 
     /** Returns the market if it is one of {@link #markets()}. */
     static InstrumentInfo requireListed(final InstrumentInfo market) {
-        if (!isListed(market)) {
+        if (!market.isListed()) {
             throw ApiError.notFound("UNKNOWN_SYMBOL", pair(market) + " is not listed");
         }
         return market;
@@ -104,10 +103,6 @@ record ListingSiteData(Core core) {
     /** Returns {@code buy} if the trade removed an ask from the book, and {@code sell} if it removed a bid. */
     static String type(final FeedMessage.Trade trade) {
         return trade.takerSide() == Side.BUY ? "buy" : "sell";
-    }
-
-    private static boolean isListed(final InstrumentInfo market) {
-        return market.listing().state() == ListingState.LISTED;
     }
 
     private <T> CompletableFuture<T> query(final boolean withTickers, final Function<MarketResponses, T> query) {

@@ -171,7 +171,7 @@ class LogicalConnectionsTest {
             return CompletableFuture.failedFuture(ApiError.badRequest("UNKNOWN_CONNECTION", "scripted"));
         }
         journal.add(new ConnectionView(ACCOUNT, ID, sessionId, 0, 0, state, journal.size() + 1));
-        return CompletableFuture.completedFuture(new Receipt(0, RejectReason.NONE, false, 1, journal.size(), 0));
+        return CompletableFuture.completedFuture(new Receipt(0, RejectReason.NONE, false, 1, journal.size(), 0, 0));
     }
 
     private final class Gateway {

@@ -9,10 +9,10 @@ import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
-import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -60,34 +60,8 @@ class HistoryTest {
         postgres = TestPostgres.shared();
         database = postgres.createDatabase();
         INSTRUMENTS.replace(List.of(
-                new InstrumentInfo(
-                        1,
-                        "DEC/USD",
-                        1,
-                        2,
-                        "DEC",
-                        "USD",
-                        1,
-                        1,
-                        1,
-                        1,
-                        InstrumentStatus.OPEN,
-                        0,
-                        InstrumentInfo.CollarRules.NONE),
-                new InstrumentInfo(
-                        2,
-                        "BTC/USD",
-                        3,
-                        2,
-                        "BTC",
-                        "USD",
-                        1,
-                        1,
-                        1,
-                        1,
-                        InstrumentStatus.OPEN,
-                        0,
-                        InstrumentInfo.CollarRules.NONE)));
+                TestInstruments.listed(1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0),
+                TestInstruments.listed(2, "BTC/USD", 3, 2, "BTC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0)));
         try (Connection connection = postgres.connect(database);
                 Statement statement = connection.createStatement()) {
             statement.execute("INSERT INTO journal_position VALUES ('ledger', " + WRITTEN + ", 0, 0, 0, 0, 0)");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.client.binary.PublicBook;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -40,20 +41,8 @@ final class BookReader implements MarketListener {
     record Event(long sequence, OrderEventKind kind, long id, long quantity, long tradeId, long tradeQuantity) {}
 
     BookReader(final MarketHub hub, final Channel channel) {
-        final InstrumentInfo instrument = new InstrumentInfo(
-                1,
-                "DEC/USD",
-                1,
-                2,
-                "DEC",
-                "USD",
-                1,
-                1,
-                1,
-                1,
-                InstrumentStatus.OPEN,
-                0,
-                InstrumentInfo.CollarRules.NONE);
+        final InstrumentInfo instrument =
+                TestInstruments.listed(1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0);
         subscription = hub.subscribe(this, channel, instrument, MarketHub.MAX_LEVELS, null);
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
 import java.io.IOException;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.Test;
 class MarketHubTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long ONE = 100_000_000L;
-    private static final InstrumentInfo DEC_USD = new InstrumentInfo(
-            1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0, InstrumentInfo.CollarRules.NONE);
+    private static final InstrumentInfo DEC_USD =
+            TestInstruments.listed(1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0);
 
     private final MarketHub hub = TestHubs.withoutOrders();
     private final MarketResponses answers = new MarketResponses(hub);

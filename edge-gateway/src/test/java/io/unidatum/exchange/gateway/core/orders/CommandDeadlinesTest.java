@@ -38,7 +38,7 @@ class CommandDeadlinesTest {
 
     @Test
     void shouldKeepAFixedDeadlineWhenThisMachinesClockFallsBehind() {
-        final RequestTime time = RequestTime.ofClient(nowMs);
+        final RequestTime time = RequestTime.ofClient(nowMs, RequestTime.DEFAULT_WINDOW_MS);
         final long fixed = deadlines.ofOrder(time);
         final CommandDeadlines afterPause =
                 new CommandDeadlines(() -> clusterNs + 60_000 * MILLI, () -> AHEAD_MS + 60_000, () -> 0);
@@ -71,13 +71,14 @@ class CommandDeadlinesTest {
         final long pausedNs = (nowMs - 60_000) * MILLI;
         final CommandDeadlines behind = new CommandDeadlines(() -> pausedNs, () -> -60_000, () -> 0);
 
-        for (final RequestTime cancel :
-                new RequestTime[] {RequestTime.ofClient(nowMs - 59_000, 1), RequestTime.ofClient(nowMs - 10_000)}) {
+        for (final RequestTime cancel : new RequestTime[] {
+            RequestTime.ofClient(nowMs - 59_000, 1), RequestTime.ofClient(nowMs - 10_000, RequestTime.DEFAULT_WINDOW_MS)
+        }) {
             assertThat(ValidUntil.cutoffNs(behind.ofCancel(cancel)))
                     .isGreaterThanOrEqualTo(pausedNs + ProtocolLimits.MAX_WINDOW_NS);
             assertThat(behind.spares(cancel, pausedNs)).isFalse();
         }
-        assertThat(behind.spares(RequestTime.ofClient(nowMs - 120_000), pausedNs))
+        assertThat(behind.spares(RequestTime.ofClient(nowMs - 120_000, RequestTime.DEFAULT_WINDOW_MS), pausedNs))
                 .isTrue();
     }
 }

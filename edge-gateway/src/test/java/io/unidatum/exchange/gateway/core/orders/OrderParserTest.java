@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
-import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.protocol.CommandRules;
 import io.unidatum.exchange.protocol.OrderSpec;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -51,34 +51,8 @@ class OrderParserTest {
     @BeforeEach
     void setUp() {
         instruments.replace(List.of(
-                new InstrumentInfo(
-                        1,
-                        "DEC/USD",
-                        1,
-                        2,
-                        "DEC",
-                        "USD",
-                        1,
-                        1,
-                        1,
-                        1,
-                        InstrumentStatus.OPEN,
-                        0,
-                        InstrumentInfo.CollarRules.NONE),
-                new InstrumentInfo(
-                        4,
-                        "DEC/BTC",
-                        1,
-                        3,
-                        "DEC",
-                        "BTC",
-                        1,
-                        1,
-                        1,
-                        1,
-                        InstrumentStatus.OPEN,
-                        0,
-                        InstrumentInfo.CollarRules.NONE)));
+                TestInstruments.listed(1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0),
+                TestInstruments.listed(4, "DEC/BTC", 1, 3, "DEC", "BTC", 1, 1, 1, 1, InstrumentStatus.OPEN, 0)));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.CommandIdentity;
 import io.unidatum.exchange.protocol.EncodingVersions;
@@ -38,20 +39,8 @@ import java.util.Set;
 public final class PreviewMarket {
     public static final long ONE = 100_000_000L;
     public static final long FIRST_ACCOUNT = 1_001;
-    public static final InstrumentInfo INSTRUMENT = new InstrumentInfo(
-            1,
-            "DEC/USD",
-            1,
-            2,
-            "DEC",
-            "USD",
-            ONE / 100,
-            ONE / 100,
-            1_000_000 * ONE,
-            100_000,
-            InstrumentStatus.OPEN,
-            0,
-            InstrumentInfo.CollarRules.NONE);
+    public static final InstrumentInfo INSTRUMENT = TestInstruments.listed(
+            1, "DEC/USD", 1, 2, "DEC", "USD", ONE / 100, ONE / 100, 1_000_000 * ONE, 100_000, InstrumentStatus.OPEN, 0);
 
     public final ExchangeView view = new ExchangeView();
     private final FrameReader frame = new FrameReader();

@@ -21,6 +21,7 @@ import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.Side;
@@ -49,20 +50,8 @@ class MarketDataTest {
     }
 
     private static InstrumentInfo instrument(final int id, final String symbol) {
-        return new InstrumentInfo(
-                id,
-                symbol,
-                1,
-                2,
-                symbol.substring(0, 3),
-                "USD",
-                1,
-                1,
-                1,
-                1,
-                InstrumentStatus.OPEN,
-                0,
-                InstrumentInfo.CollarRules.NONE);
+        return TestInstruments.listed(
+                id, symbol, 1, 2, symbol.substring(0, 3), "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0);
     }
 
     private static void knows(final MarketHub hub, final int instrument) {

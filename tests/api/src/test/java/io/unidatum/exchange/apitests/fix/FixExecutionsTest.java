@@ -9,7 +9,9 @@ import io.unidatum.exchange.apitests.fixtures.Sandbox;
 import io.unidatum.exchange.gateway.core.account.AccountChange;
 import io.unidatum.exchange.gateway.core.account.Execution;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.testing.Slow;
 import java.util.EnumSet;
 import java.util.List;
@@ -40,7 +42,10 @@ class FixExecutionsTest {
             1,
             InstrumentStatus.OPEN,
             0,
-            InstrumentInfo.CollarRules.NONE);
+            new InstrumentInfo.CollarRules(0, 0, 0),
+            ProtocolLimits.MIN_NOTIONAL,
+            new InstrumentInfo.Listing(ListingState.LISTED, 0, 0),
+            "DEC51USD");
 
     private static RestClient rest;
 

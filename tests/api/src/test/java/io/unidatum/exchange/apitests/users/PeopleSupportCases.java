@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.unidatum.exchange.accounts.AccountsContext;
+import io.unidatum.exchange.accounts.FundAmounts;
 import io.unidatum.exchange.accounts.SupportRequests;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
 import io.unidatum.exchange.apitests.fixtures.Books;
@@ -47,10 +48,11 @@ abstract class PeopleSupportCases extends PeopleExchange {
         assertThat(found.app()).isTrue();
         assertThat(support.find(max.account())).extracting("email").containsExactly("max@example.com");
 
-        final long factor = support.submit(found.account(), Kind.SECOND_FACTOR, null, "", "ann", null);
+        final long factor =
+                support.submit(found.account(), Kind.SECOND_FACTOR, null, FundAmounts.NONE, "", "ann", null);
         assertThatThrownBy(() -> support.approve(factor, "ann")).hasMessageContaining("another person");
         support.approve(factor, "ben");
-        support.submit(Long.parseLong(max.account()), Kind.CLOSE, null, "", "ann", "ben");
+        support.submit(Long.parseLong(max.account()), Kind.CLOSE, null, FundAmounts.NONE, "", "ann", "ben");
         oda.receive(ExchangeTestCluster.DEC, 5);
         assertThat(oda.here().post("/api/v1/people/close", "{}").text("message"))
                 .contains("in 2 hours");
@@ -116,7 +118,7 @@ abstract class PeopleSupportCases extends PeopleExchange {
             skipWaitingPeriod();
             assertThat(server.receive()).contains("To: gil@example.com", "Second factors removed");
             assertThat(logIn("zoe@Bücher.example", PASSWORD).status()).isEqualTo(200);
-            support.submit(account, Kind.EMAIL, "noa@elsewhere.example", "", "ann", "ben");
+            support.submit(account, Kind.EMAIL, "noa@elsewhere.example", FundAmounts.NONE, "", "ann", "ben");
             assertThat(server.receive()).contains("To: noa@example.com", "replaced by noa@elsewhere.example");
             skipWaitingPeriod();
             final String link = server.receive();

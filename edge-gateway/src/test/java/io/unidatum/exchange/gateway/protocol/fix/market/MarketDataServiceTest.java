@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.TestHubs;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.gateway.protocol.fix.session.RecordedClient;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -220,20 +221,7 @@ class MarketDataServiceTest {
     }
 
     private static InstrumentInfo decUsd(final InstrumentStatus status) {
-        return new InstrumentInfo(
-                1,
-                "DEC/USD",
-                1,
-                2,
-                "DEC",
-                "USD",
-                ONE / 100,
-                ONE / 10,
-                1_000 * ONE,
-                1,
-                status,
-                0,
-                InstrumentInfo.CollarRules.NONE);
+        return TestInstruments.listed(1, "DEC/USD", 1, 2, "DEC", "USD", ONE / 100, ONE / 10, 1_000 * ONE, 1, status, 0);
     }
 
     private static Message message(final String type) {

@@ -8,6 +8,7 @@ import io.unidatum.exchange.gateway.core.history.CandleInterval;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.Markets;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
+import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class CandleTopicTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final InstrumentInfo DEC_USD = new InstrumentInfo(
-            1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0, InstrumentInfo.CollarRules.NONE);
+    private static final InstrumentInfo DEC_USD =
+            TestInstruments.listed(1, "DEC/USD", 1, 2, "DEC", "USD", 1, 1, 1, 1, InstrumentStatus.OPEN, 0);
 
     private long nowSecond = 5;
 

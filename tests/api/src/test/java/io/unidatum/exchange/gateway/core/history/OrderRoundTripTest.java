@@ -20,10 +20,12 @@ import io.unidatum.exchange.protocol.OrderState;
 import io.unidatum.exchange.protocol.OrderTermRules;
 import io.unidatum.exchange.protocol.OrderTermRules.Term;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.ProtocolLimits;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import io.unidatum.exchange.sbe.common.ListType;
+import io.unidatum.exchange.sbe.common.ListingState;
 import io.unidatum.exchange.sbe.common.OrderFlagsEncoder;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import io.unidatum.exchange.sbe.common.OrderType;
@@ -70,7 +72,10 @@ class OrderRoundTripTest {
             100_000,
             InstrumentStatus.OPEN,
             0,
-            InstrumentInfo.CollarRules.NONE);
+            new InstrumentInfo.CollarRules(0, 0, 0),
+            ProtocolLimits.MIN_NOTIONAL,
+            new InstrumentInfo.Listing(ListingState.LISTED, 0, 0),
+            "DECUSD");
     private static final Set<String> LIST = Set.of("listId", "listType", "listSize", "clientListId");
 
     private final UnsafeBuffer first = new UnsafeBuffer(new byte[512]);
