@@ -115,7 +115,8 @@ class HistoryCostTest {
         new GeneratedLedger(postgres.connections(database), 2).addMonths(2, 2_000);
         postgres.execute(
                 database,
-                "UPDATE early_orders SET account_id = 1000, client_order_id = 'bid' WHERE order_id <> 6; ANALYZE early_orders");
+                "UPDATE early_orders SET account_id = 1000, client_order_id = 'bid' WHERE order_id <> 6;"
+                        + " ANALYZE early_orders");
         connection.close();
         connection = postgres.connect(database);
         CompactLedger.rewriteFrom(connection, GeneratedLedger.startOf(1));
