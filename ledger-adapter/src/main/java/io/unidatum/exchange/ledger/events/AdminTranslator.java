@@ -1,7 +1,6 @@
 package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.AuditDetails;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
 import io.unidatum.exchange.ledger.rows.StartPoint;
 import io.unidatum.exchange.protocol.Capacity;
@@ -26,7 +25,7 @@ import java.time.OffsetDateTime;
 import java.util.HexFormat;
 
 /** Translates administrative events into reference data and audit rows. Not thread safe. */
-final class AdminTranslator {
+final class AdminTranslator extends Translator {
     private static final String ASSET = "INSERT INTO assets (asset_id, name, sequence, created_at) VALUES (?, ?, ?, ?)";
     private static final String INSTRUMENT = """
         INSERT INTO instruments (instrument_id, symbol, base_asset, quote_asset, tick_size, lot_size,
@@ -68,14 +67,16 @@ final class AdminTranslator {
         """;
 
     private final InstrumentAssets instruments;
+    private final DecMovements dec;
 
     /** Creates a translator that registers new instruments in {@code instruments}. */
-    AdminTranslator(final InstrumentAssets instruments) {
+    AdminTranslator(final InstrumentAssets instruments, final DecMovements dec) {
         this.instruments = instruments;
+        this.dec = dec;
     }
 
-    static void onGenesis(
-            final JournalBatch batch, final long sequence, final long time, final GenesisAppliedDecoder event) {
+    @Override
+    public void onGenesisApplied(final GenesisAppliedDecoder event) {
         final byte[] key = Hash256.bytes(event.operatorKey());
         batch.reference.add(PRINCIPAL, key, Role.OPERATOR.value(), true, sequence, ReferenceRows.time(time));
         final AuditDetails details = new AuditDetails("GenesisApplied")
@@ -84,17 +85,18 @@ final class AdminTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onAsset(
-            final JournalBatch batch, final long sequence, final long time, final AssetCreatedDecoder event) {
+    @Override
+    public void onAssetCreated(final AssetCreatedDecoder event) {
         batch.reference.add(ASSET, event.assetId(), event.name(), sequence, ReferenceRows.time(time));
         final AuditDetails details = new AuditDetails("AssetCreated")
                 .number("assetId", event.assetId())
                 .text("name", event.name());
         batch.audit(sequence, time, null, event.origin(), details);
+        dec.onAsset(event);
     }
 
-    void onInstrument(
-            final JournalBatch batch, final long sequence, final long time, final InstrumentCreatedDecoder event) {
+    @Override
+    public void onInstrumentCreated(final InstrumentCreatedDecoder event) {
         final long id = event.instrumentId();
         final OffsetDateTime at = ReferenceRows.time(time);
         instruments.put(id, new StartPoint.Assets(event.baseAsset(), event.quoteAsset()));
@@ -124,11 +126,8 @@ final class AdminTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onInstrumentStatus(
-            final JournalBatch batch,
-            final long sequence,
-            final long time,
-            final InstrumentStatusChangedDecoder event) {
+    @Override
+    public void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder event) {
         final long until = event.until();
         final boolean isTimed = until != InstrumentStatusChangedDecoder.untilNullValue();
         batch.reference.add(
@@ -148,8 +147,8 @@ final class AdminTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onAccount(
-            final JournalBatch batch, final long sequence, final long time, final AccountChangedDecoder event) {
+    @Override
+    public void onAccountChanged(final AccountChangedDecoder event) {
         final OffsetDateTime at = ReferenceRows.time(time);
         batch.reference.add(
                 ACCOUNT,
@@ -170,8 +169,8 @@ final class AdminTranslator {
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    static void onFeeTier(
-            final JournalBatch batch, final long sequence, final long time, final FeeTierChangedDecoder event) {
+    @Override
+    public void onFeeTierChanged(final FeeTierChangedDecoder event) {
         batch.reference.add(
                 FEE_TIER, event.feeTier(), event.makerRate(), event.takerRate(), sequence, ReferenceRows.time(time));
         final AuditDetails details = new AuditDetails("FeeTierChanged")
@@ -181,8 +180,8 @@ final class AdminTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onApiKey(
-            final JournalBatch batch, final long sequence, final long time, final ApiKeyChangedDecoder event) {
+    @Override
+    public void onApiKeyChanged(final ApiKeyChangedDecoder event) {
         final boolean enabled = event.enabled() == BooleanType.TRUE;
         final String owner =
                 event.owner() == KeyOwner.NULL_VAL ? null : event.owner().name();
@@ -213,8 +212,8 @@ final class AdminTranslator {
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    static void onPrincipal(
-            final JournalBatch batch, final long sequence, final long time, final PrincipalChangedDecoder event) {
+    @Override
+    public void onPrincipalChanged(final PrincipalChangedDecoder event) {
         final byte[] key = Hash256.bytes(event.publicKey());
         final boolean enabled = event.enabled() == BooleanType.TRUE;
         batch.reference.add(PRINCIPAL, key, event.roleRaw(), enabled, sequence, ReferenceRows.time(time));
@@ -225,15 +224,15 @@ final class AdminTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onEncodingVersion(
-            final JournalBatch batch, final long sequence, final long time, final EncodingVersionChangedDecoder event) {
+    @Override
+    public void onEncodingVersionChanged(final EncodingVersionChangedDecoder event) {
         final AuditDetails details =
                 new AuditDetails("EncodingVersionChanged").number("encodingVersion", event.encodingVersion());
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onCapacity(
-            final JournalBatch batch, final long sequence, final long time, final CapacityChangedDecoder event) {
+    @Override
+    public void onCapacityChanged(final CapacityChangedDecoder event) {
         final Capacity limits = Capacity.decode(event.limits());
         final AuditDetails details = new AuditDetails("CapacityChanged");
         for (final Resource resource : Resource.values()) {
@@ -242,8 +241,8 @@ final class AdminTranslator {
         batch.audit(sequence, time, null, event.origin(), details.text("reason", event.reason()));
     }
 
-    static void onStateHash(
-            final JournalBatch batch, final long sequence, final long time, final StateHashRecordedDecoder event) {
+    @Override
+    public void onStateHashRecorded(final StateHashRecordedDecoder event) {
         batch.stateHashes
                 .row()
                 .putLong(sequence)

@@ -2,7 +2,6 @@ package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.AuditDetails;
 import io.unidatum.exchange.ledger.rows.CopyRows;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.ledger.rows.LedgerKind;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
@@ -15,8 +14,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
 
-/** Turns deposits, adjustments, transfers and moves of funds into rows. Stateless. */
-final class BalanceTranslator {
+/** Turns deposits, adjustments, transfers and moves of funds into rows. Not thread safe. */
+final class BalanceTranslator extends Translator {
     private static final String TRANSFER = """
         INSERT INTO transfers (master_account, transfer_id, from_account, to_account, asset_id, amount, actor,
           transferred_at, request_id)
@@ -29,27 +28,31 @@ final class BalanceTranslator {
         """;
     private static final byte[] NO_ID = new byte[Hash256.LENGTH];
 
-    private BalanceTranslator() {}
+    private final DecMovements dec;
 
-    static void onBalance(
-            final JournalBatch batch, final long sequence, final long time, final BalanceChangedDecoder event) {
+    BalanceTranslator(final DecMovements dec) {
+        this.dec = dec;
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChangedDecoder event) {
         batch.balances.set(event.account(), event.assetId(), event.available(), event.held(), sequence);
         switch (event.kind()) {
-            case DEPOSIT -> onDeposit(batch, sequence, time, event);
-            case ADJUSTMENT -> onAdjustment(batch, sequence, time, event);
-            case WITHDRAWAL -> book(batch, sequence, time, LedgerKind.WITHDRAWAL, CounterAccounts.WITHDRAWALS, event);
-            case TRANSFER -> onTransfer(batch, sequence, time, event);
+            case DEPOSIT -> onDeposit(event);
+            case ADJUSTMENT -> onAdjustment(event);
+            case WITHDRAWAL -> book(sequence, LedgerKind.WITHDRAWAL, CounterAccounts.WITHDRAWALS, event);
+            case TRANSFER -> onTransfer(event);
             default ->
                 throw new LedgerFault("Event " + sequence + " changes a balance for a reason ("
                         + event.kindRaw()
                         + ") that this ledger adapter does not know. Nothing of it was written: start a newer "
                         + "version of the adapter, which continues from there.");
         }
+        dec.onBalance(sequence, event);
     }
 
-    private static void onDeposit(
-            final JournalBatch batch, final long sequence, final long time, final BalanceChangedDecoder event) {
-        book(batch, sequence, time, LedgerKind.DEPOSIT, CounterAccounts.DEPOSITS, event);
+    private void onDeposit(final BalanceChangedDecoder event) {
+        book(sequence, LedgerKind.DEPOSIT, CounterAccounts.DEPOSITS, event);
         batch.deposits
                 .row()
                 .putBytes(Hash256.bytes(event.depositId()))
@@ -64,11 +67,10 @@ final class BalanceTranslator {
         putOptional(batch.deposits, event.label());
     }
 
-    private static void onAdjustment(
-            final JournalBatch batch, final long sequence, final long time, final BalanceChangedDecoder event) {
-        book(batch, sequence, time, LedgerKind.ADJUSTMENT, CounterAccounts.ADJUSTMENTS, event);
+    private void onAdjustment(final BalanceChangedDecoder event) {
+        book(sequence, LedgerKind.ADJUSTMENT, CounterAccounts.ADJUSTMENTS, event);
         if (id(event) != null || !event.reference().isEmpty()) {
-            addMovement(batch, sequence, time, LedgerKind.ADJUSTMENT, CounterAccounts.ADJUSTMENTS, event);
+            addMovement(sequence, LedgerKind.ADJUSTMENT, CounterAccounts.ADJUSTMENTS, event);
         }
         final AuditDetails details = details(BalanceChangeKind.ADJUSTMENT.name(), event.amount(), event);
         batch.audit(sequence, time, event.account(), event.origin(), details);
@@ -78,8 +80,7 @@ final class BalanceTranslator {
      * Records a transfer at its credit event, because only that event has the id of a move of funds. All rows get the
      * sequence of the debit, so that the entries of one sequence sum to zero. The debit is in the same batch.
      */
-    private static void onTransfer(
-            final JournalBatch batch, final long sequence, final long time, final BalanceChangedDecoder event) {
+    private void onTransfer(final BalanceChangedDecoder event) {
         final long debit = event.transferId();
         if (sequence == debit) {
             return;
@@ -88,7 +89,7 @@ final class BalanceTranslator {
         final long to = event.account();
         final long customer = isReserved(from) ? to : from;
         final OriginDecoder origin = event.origin();
-        book(batch, debit, time, LedgerKind.TRANSFER, from, event);
+        book(debit, LedgerKind.TRANSFER, from, event);
         batch.reference.add(
                 TRANSFER,
                 debit,
@@ -101,33 +102,23 @@ final class BalanceTranslator {
                 new UUID(origin.requestIdHigh(), origin.requestIdLow()),
                 customer);
         if (isReserved(from) || isReserved(to)) {
-            addMovement(batch, debit, time, LedgerKind.TRANSFER, from, event);
+            addMovement(debit, LedgerKind.TRANSFER, from, event);
             final AuditDetails details = details("MOVE", customer == to ? event.amount() : -event.amount(), event)
                     .amount("counterAccount", customer == to ? from : to);
             batch.audit(debit, time, customer, origin, details);
         }
     }
 
-    private static void book(
-            final JournalBatch batch,
-            final long sequence,
-            final long time,
-            final LedgerKind kind,
-            final long from,
-            final BalanceChangedDecoder event) {
-        batch.ledger.move(sequence, time, kind, event.assetId(), from, event.account(), event.amount());
+    private void book(
+            final long rowSequence, final LedgerKind kind, final long from, final BalanceChangedDecoder event) {
+        batch.ledger.move(rowSequence, time, kind, event.assetId(), from, event.account(), event.amount());
     }
 
-    private static void addMovement(
-            final JournalBatch batch,
-            final long sequence,
-            final long time,
-            final LedgerKind kind,
-            final long from,
-            final BalanceChangedDecoder event) {
+    private void addMovement(
+            final long rowSequence, final LedgerKind kind, final long from, final BalanceChangedDecoder event) {
         batch.reference.add(
                 MOVEMENT,
-                sequence,
+                rowSequence,
                 kind.code(),
                 from,
                 event.account(),

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.AuditDetails;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
 import io.unidatum.exchange.protocol.FeeSchedule;
 import io.unidatum.exchange.sbe.common.BooleanType;
@@ -12,8 +11,8 @@ import io.unidatum.exchange.sbe.event.SubAccountChangedDecoder;
 import io.unidatum.exchange.sbe.event.VolumeTierChangedDecoder;
 import java.time.OffsetDateTime;
 
-/** Turns sub-accounts, fees by volume and market, and maker protection into rows. Stateless. */
-final class FirmTranslator {
+/** Turns sub-accounts, fees by volume and market, and maker protection into rows. Not thread safe. */
+final class FirmTranslator extends Translator {
     private static final String SUB_ACCOUNT =
             "UPDATE accounts SET master_account = ?, name = ?, sequence = ?, updated_at = ? WHERE account_id = ?";
     private static final String VOLUME_TIER =
@@ -35,10 +34,8 @@ final class FirmTranslator {
           frozen_until = excluded.frozen_until, sequence = excluded.sequence, updated_at = excluded.updated_at
         """;
 
-    private FirmTranslator() {}
-
-    static void onSubAccount(
-            final JournalBatch batch, final long sequence, final long time, final SubAccountChangedDecoder event) {
+    @Override
+    public void onSubAccountChanged(final SubAccountChangedDecoder event) {
         batch.reference.add(
                 SUB_ACCOUNT, event.masterAccount(), event.name(), sequence, ReferenceRows.time(time), event.account());
         final AuditDetails details = new AuditDetails("SubAccountChanged")
@@ -47,8 +44,8 @@ final class FirmTranslator {
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    static void onVolumeTier(
-            final JournalBatch batch, final long sequence, final long time, final VolumeTierChangedDecoder event) {
+    @Override
+    public void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
         batch.reference.add(
                 VOLUME_TIER, event.minVolume(), event.assetId(), sequence, ReferenceRows.time(time), event.feeTier());
         final AuditDetails details = new AuditDetails("VolumeTierChanged")
@@ -58,8 +55,8 @@ final class FirmTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onEarned(
-            final JournalBatch batch, final long sequence, final long time, final FeeTierEarnedDecoder event) {
+    @Override
+    public void onFeeTierEarned(final FeeTierEarnedDecoder event) {
         final Short tier = event.feeTier() == FeeSchedule.NONE ? null : event.feeTier();
         batch.reference.add(EARNED, tier, event.volume(), event.account());
         final AuditDetails details = new AuditDetails("FeeTierEarned").amount("volume", event.volume());
@@ -69,8 +66,8 @@ final class FirmTranslator {
         batch.audit(sequence, time, event.account(), null, details);
     }
 
-    static void onMarketFees(
-            final JournalBatch batch, final long sequence, final long time, final MarketFeesChangedDecoder event) {
+    @Override
+    public void onMarketFeesChanged(final MarketFeesChangedDecoder event) {
         final boolean enabled = event.enabled() == BooleanType.TRUE;
         batch.reference.add(
                 MARKET_FEES,
@@ -90,8 +87,8 @@ final class FirmTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onProtection(
-            final JournalBatch batch, final long sequence, final long time, final MakerProtectionChangedDecoder event) {
+    @Override
+    public void onMakerProtectionChanged(final MakerProtectionChangedDecoder event) {
         final long until = event.frozenUntil();
         // The JDBC driver maps OffsetDateTime.MAX to PostgreSQL's 'infinity'.
         final OffsetDateTime end = until == Long.MAX_VALUE ? OffsetDateTime.MAX : ReferenceRows.time(until);

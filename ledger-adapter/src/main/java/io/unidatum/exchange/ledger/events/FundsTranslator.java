@@ -3,7 +3,6 @@ package io.unidatum.exchange.ledger.events;
 import io.unidatum.exchange.ledger.cluster.AdapterCommands;
 import io.unidatum.exchange.ledger.rows.AuditDetails;
 import io.unidatum.exchange.ledger.rows.DoubleEntryRows;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.ledger.rows.LedgerKind;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
@@ -19,8 +18,8 @@ import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import java.time.OffsetDateTime;
 import java.util.UUID;
 
-/** Turns withdrawals and their rules into rows. Stateless. */
-final class FundsTranslator {
+/** Turns withdrawals and their rules into rows. Not thread safe. */
+final class FundsTranslator extends Translator {
     private static final String RULES = """
         INSERT INTO withdrawal_rules (asset_id, fee, minimum, daily_limit, enabled, sequence, updated_at)
         VALUES (?, ?, ?, ?, ?, ?, ?)
@@ -48,10 +47,14 @@ final class FundsTranslator {
         WHERE w.withdrawal_id = ? AND o.withdrawal_id = w.withdrawal_id
         """;
 
-    private FundsTranslator() {}
+    private final DecMovements dec;
 
-    static void onRules(
-            final JournalBatch batch, final long sequence, final long time, final WithdrawalRulesChangedDecoder event) {
+    FundsTranslator(final DecMovements dec) {
+        this.dec = dec;
+    }
+
+    @Override
+    public void onWithdrawalRulesChanged(final WithdrawalRulesChangedDecoder event) {
         final boolean enabled = event.enabled() == BooleanType.TRUE;
         batch.reference.add(
                 RULES,
@@ -72,8 +75,8 @@ final class FundsTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onRequested(
-            final JournalBatch batch, final long sequence, final long time, final WithdrawalRequestedDecoder event) {
+    @Override
+    public void onWithdrawalRequested(final WithdrawalRequestedDecoder event) {
         final OriginDecoder origin = event.origin();
         batch.balances.set(event.account(), event.assetId(), event.available(), event.held(), sequence);
         batch.reference.add(
@@ -92,19 +95,16 @@ final class FundsTranslator {
                 event.maxFee() == WithdrawalRequestedDecoder.maxFeeNullValue() ? null : event.maxFee());
     }
 
-    static void onCancelRequested(
-            final JournalBatch batch,
-            final long sequence,
-            final long time,
-            final WithdrawalCancelRequestedDecoder event) {
+    @Override
+    public void onWithdrawalCancelRequested(final WithdrawalCancelRequestedDecoder event) {
         batch.reference.add(CANCEL_REQUESTED, ReferenceRows.time(time), event.withdrawalId());
         final AuditDetails details = new AuditDetails("WithdrawalCancelRequested")
                 .text("withdrawalId", Long.toUnsignedString(event.withdrawalId()));
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    static void onEnded(
-            final JournalBatch batch, final long sequence, final long time, final WithdrawalEndedDecoder event) {
+    @Override
+    public void onWithdrawalEnded(final WithdrawalEndedDecoder event) {
         final long account = event.account();
         final int asset = event.assetId();
         final long networkFee = event.networkFee();
@@ -157,5 +157,6 @@ final class FundsTranslator {
                     + ") that this ledger adapter does not know. Nothing of it was written: start a newer "
                     + "version of the adapter, which continues from there.");
         }
+        dec.onWithdrawalEnded(sequence, event);
     }
 }

@@ -1,14 +1,13 @@
 package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.AuditDetails;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
 import io.unidatum.exchange.sbe.event.AssetChangedDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentTermsChangedDecoder;
 import io.unidatum.exchange.sbe.event.ListingChangedDecoder;
 
-/** Turns changes of listings, of instruments' terms and of assets' descriptions into rows. Stateless. */
-final class ListingTranslator {
+/** Turns changes of listings, of instruments' terms and of assets' descriptions into rows. Not thread safe. */
+final class ListingTranslator extends Translator {
     private static final String LISTING = """
         UPDATE instruments SET listing = ?, opens_at = ?, opening_auction_ns = ?, sequence = ?, updated_at = ?
         WHERE instrument_id = ?
@@ -20,10 +19,8 @@ final class ListingTranslator {
     private static final String ASSET =
             "UPDATE assets SET display_name = nullif(?, ''), decimals = ?, scale = ? WHERE asset_id = ?";
 
-    private ListingTranslator() {}
-
-    static void onListing(
-            final JournalBatch batch, final long sequence, final long time, final ListingChangedDecoder event) {
+    @Override
+    public void onListingChanged(final ListingChangedDecoder event) {
         final long openTime = event.openTime();
         batch.reference.add(
                 LISTING,
@@ -42,8 +39,8 @@ final class ListingTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onTerms(
-            final JournalBatch batch, final long sequence, final long time, final InstrumentTermsChangedDecoder event) {
+    @Override
+    public void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
         batch.reference.add(
                 TERMS,
                 event.tickSize(),
@@ -61,8 +58,8 @@ final class ListingTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onAsset(
-            final JournalBatch batch, final long sequence, final long time, final AssetChangedDecoder event) {
+    @Override
+    public void onAssetChanged(final AssetChangedDecoder event) {
         batch.reference.add(ASSET, event.displayName(), event.decimals(), event.scale(), event.assetId());
         final AuditDetails details = new AuditDetails("AssetChanged")
                 .number("assetId", event.assetId())

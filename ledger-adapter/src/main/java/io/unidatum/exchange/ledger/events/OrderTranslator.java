@@ -1,6 +1,5 @@
 package io.unidatum.exchange.ledger.events;
 
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.LedgerFault;
 import io.unidatum.exchange.ledger.rows.OrderRow;
 import io.unidatum.exchange.ledger.rows.StartPoint;
@@ -17,25 +16,28 @@ import io.unidatum.exchange.sbe.event.OrderAcceptedDecoder;
 import io.unidatum.exchange.sbe.event.OrderAmendedDecoder;
 import io.unidatum.exchange.sbe.event.OrderCancelledDecoder;
 import io.unidatum.exchange.sbe.event.OrderReducedDecoder;
+import io.unidatum.exchange.sbe.event.OrderRefilledDecoder;
+import io.unidatum.exchange.sbe.event.OrderRestedDecoder;
 import io.unidatum.exchange.sbe.event.OrderTermsDecoder;
 import io.unidatum.exchange.sbe.event.OrderTriggeredDecoder;
 
 /** Translates order events other than trades into rows. Not thread safe. */
-final class OrderTranslator {
+final class OrderTranslator extends Translator {
     private final InstrumentAssets instruments;
 
     OrderTranslator(final InstrumentAssets instruments) {
         this.instruments = instruments;
     }
 
-    void onAccepted(final JournalBatch batch, final long sequence, final long time, final OrderAcceptedDecoder event) {
+    @Override
+    public void onOrderAccepted(final OrderAcceptedDecoder event) {
         final OrderRow row = batch.orders.create(event.orderId()).touch(sequence, time);
         final OriginDecoder origin = event.origin();
         row.accountId = event.account();
         row.accepted = OrderSpecCodec.decode(event);
-        requireKnown(row.accepted.type() != OrderType.SBE_UNKNOWN, sequence, "order type");
-        requireKnown(row.accepted.timeInForce() != TimeInForce.SBE_UNKNOWN, sequence, "time in force");
-        requireKnown(row.accepted.prevention() != SelfTradePrevention.SBE_UNKNOWN, sequence, "self-trade prevention");
+        requireKnown(row.accepted.type() != OrderType.SBE_UNKNOWN, "order type");
+        requireKnown(row.accepted.timeInForce() != TimeInForce.SBE_UNKNOWN, "time in force");
+        requireKnown(row.accepted.prevention() != SelfTradePrevention.SBE_UNKNOWN, "self-trade prevention");
         row.wasPending = event.flags().pending();
         row.status = OrderStatus.NEW.value();
         row.acceptedSequence = sequence;
@@ -45,21 +47,14 @@ final class OrderTranslator {
         row.requestIdLow = origin.requestIdLow();
         row.makerRate = event.makerRate();
         row.takerRate = event.takerRate();
-        setHeldAsset(
-                batch,
-                sequence,
-                event.account(),
-                event.instrumentId(),
-                event.sideRaw(),
-                event.available(),
-                event.held());
+        setHeldAsset(event.account(), event.instrumentId(), event.sideRaw(), event.available(), event.held());
     }
 
-    void onCancelled(
-            final JournalBatch batch, final long sequence, final long time, final OrderCancelledDecoder event) {
+    @Override
+    public void onOrderCancelled(final OrderCancelledDecoder event) {
         final OrderRow row = batch.orders.change(event.orderId()).touch(sequence, time);
-        requireKnown(event.status() != OrderStatus.SBE_UNKNOWN, sequence, "order status");
-        requireKnown(event.reason() != CancelReason.SBE_UNKNOWN, sequence, "cancel reason");
+        requireKnown(event.status() != OrderStatus.SBE_UNKNOWN, "order status");
+        requireKnown(event.reason() != CancelReason.SBE_UNKNOWN, "cancel reason");
         row.status = event.statusRaw();
         row.cancelReason = event.reasonRaw();
         if (event.stopPrice() != OrderCancelledDecoder.stopPriceNullValue()) {
@@ -67,17 +62,11 @@ final class OrderTranslator {
         }
         row.stopWaiting();
         row.accountId = event.account();
-        setHeldAsset(
-                batch,
-                sequence,
-                event.account(),
-                event.instrumentId(),
-                event.sideRaw(),
-                event.available(),
-                event.held());
+        setHeldAsset(event.account(), event.instrumentId(), event.sideRaw(), event.available(), event.held());
     }
 
-    void onAmended(final JournalBatch batch, final long sequence, final long time, final OrderAmendedDecoder event) {
+    @Override
+    public void onOrderAmended(final OrderAmendedDecoder event) {
         final OrderRow row = batch.orders.change(event.orderId()).touch(sequence, time);
         row.price = event.newPrice();
         row.amendQuantity(event.newQuantity());
@@ -105,17 +94,11 @@ final class OrderTranslator {
                 .putUuid(origin.requestIdHigh(), origin.requestIdLow())
                 .putBoolean(event.priorityKept() == BooleanType.TRUE)
                 .putLongOrNull(newStopPrice, OrderAmendedDecoder.newStopPriceNullValue());
-        setHeldAsset(
-                batch,
-                sequence,
-                event.account(),
-                event.instrumentId(),
-                event.sideRaw(),
-                event.available(),
-                event.held());
+        setHeldAsset(event.account(), event.instrumentId(), event.sideRaw(), event.available(), event.held());
     }
 
-    static void onTerms(final JournalBatch batch, final long sequence, final long time, final OrderTermsDecoder event) {
+    @Override
+    public void onOrderTerms(final OrderTermsDecoder event) {
         final OrderRow row = batch.orders.change(event.orderId()).touch(sequence, time);
         if (!row.isNew) {
             throw new LedgerFault("Event " + sequence + " of the journal gives the terms of order " + event.orderId()
@@ -131,8 +114,8 @@ final class OrderTranslator {
         }
     }
 
-    void onTriggered(
-            final JournalBatch batch, final long sequence, final long time, final OrderTriggeredDecoder event) {
+    @Override
+    public void onOrderTriggered(final OrderTriggeredDecoder event) {
         final OrderRow row = batch.orders.change(event.orderId()).touch(sequence, time);
         row.stopPrice = event.stopPrice();
         row.price = event.price();
@@ -140,17 +123,11 @@ final class OrderTranslator {
         row.awaitsBook = true;
         row.accountId = event.account();
         batch.orders.onTriggered(row);
-        setHeldAsset(
-                batch,
-                sequence,
-                event.account(),
-                event.instrumentId(),
-                event.sideRaw(),
-                event.available(),
-                event.held());
+        setHeldAsset(event.account(), event.instrumentId(), event.sideRaw(), event.available(), event.held());
     }
 
-    void onReduced(final JournalBatch batch, final long sequence, final long time, final OrderReducedDecoder event) {
+    @Override
+    public void onOrderReduced(final OrderReducedDecoder event) {
         batch.orders.change(event.orderId()).touch(sequence, time).reduce(event.quantity());
         batch.reductions
                 .row()
@@ -161,18 +138,21 @@ final class OrderTranslator {
                 .putLong(event.leaves())
                 .putTime(time)
                 .putShort(event.reasonRaw());
-        setHeldAsset(
-                batch,
-                sequence,
-                event.account(),
-                event.instrumentId(),
-                event.sideRaw(),
-                event.available(),
-                event.held());
+        setHeldAsset(event.account(), event.instrumentId(), event.sideRaw(), event.available(), event.held());
+    }
+
+    @Override
+    public void onOrderRefilled(final OrderRefilledDecoder event) {
+        batch.orders.change(event.orderId()).touch(sequence, time);
+    }
+
+    @Override
+    public void onOrderRested(final OrderRestedDecoder event) {
+        batch.orders.change(event.orderId()).touch(sequence, time).stopWaiting();
     }
 
     /** A value from a newer schema decodes as SBE_UNKNOWN, which must not be stored in its place. */
-    private static void requireKnown(final boolean isKnown, final long sequence, final String field) {
+    private void requireKnown(final boolean isKnown, final String field) {
         if (!isKnown) {
             throw new LedgerFault("Event " + sequence + " has a value for the " + field + " that this ledger adapter "
                     + "does not know. Nothing of it was written: start a newer version of the adapter, which "
@@ -181,13 +161,7 @@ final class OrderTranslator {
     }
 
     private void setHeldAsset(
-            final JournalBatch batch,
-            final long sequence,
-            final long account,
-            final long instrumentId,
-            final int side,
-            final long available,
-            final long held) {
+            final long account, final long instrumentId, final int side, final long available, final long held) {
         final StartPoint.Assets assets = instruments.of(instrumentId, sequence);
         final int asset = side == Side.BUY.value() ? assets.quote() : assets.base();
         batch.balances.set(account, asset, available, held, sequence);

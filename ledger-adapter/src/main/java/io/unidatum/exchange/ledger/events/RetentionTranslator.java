@@ -1,7 +1,6 @@
 package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.AuditDetails;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.event.ConsumerChangedDecoder;
@@ -9,8 +8,8 @@ import io.unidatum.exchange.sbe.event.JournalAcknowledgedDecoder;
 import io.unidatum.exchange.sbe.event.JournalSpaceChangedDecoder;
 import io.unidatum.exchange.sbe.event.RetentionChangedDecoder;
 
-/** Translates events about journal consumers, retention and disk space into rows. Stateless. */
-final class RetentionTranslator {
+/** Translates events about journal consumers, retention and disk space into rows. Not thread safe. */
+final class RetentionTranslator extends Translator {
     private static final String CONSUMER = """
         INSERT INTO journal_consumers (consumer, enabled, sequence, position, changed_sequence, updated_at)
         VALUES (?, ?, ?, ?, ?, ?)
@@ -38,10 +37,8 @@ final class RetentionTranslator {
     private static final String SUSPENDED =
             "UPDATE journal_retention SET order_entry_suspended = ?, sequence = ?, updated_at = ?";
 
-    private RetentionTranslator() {}
-
-    static void onConsumer(
-            final JournalBatch batch, final long sequence, final long time, final ConsumerChangedDecoder event) {
+    @Override
+    public void onConsumerChanged(final ConsumerChangedDecoder event) {
         final boolean enabled = event.enabled() == BooleanType.TRUE;
         batch.reference.add(
                 CONSUMER,
@@ -61,15 +58,15 @@ final class RetentionTranslator {
     }
 
     /** Acknowledgements are routine, so they get no audit row. */
-    static void onAcknowledged(
-            final JournalBatch batch, final long sequence, final long time, final JournalAcknowledgedDecoder event) {
+    @Override
+    public void onJournalAcknowledged(final JournalAcknowledgedDecoder event) {
         batch.reference.add(
                 ACKNOWLEDGED, event.sequence(), event.position(), sequence, ReferenceRows.time(time), event.consumer());
         batch.reference.add(FLOOR, event.floorSequence(), event.floorPosition(), sequence, ReferenceRows.time(time));
     }
 
-    static void onSpace(
-            final JournalBatch batch, final long sequence, final long time, final JournalSpaceChangedDecoder event) {
+    @Override
+    public void onJournalSpaceChanged(final JournalSpaceChangedDecoder event) {
         final boolean suspended = event.orderEntrySuspended() == BooleanType.TRUE;
         batch.reference.add(
                 SPACE, event.memberId(), event.stateRaw(), event.freeBytes(), sequence, ReferenceRows.time(time));
@@ -82,8 +79,8 @@ final class RetentionTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onRetention(
-            final JournalBatch batch, final long sequence, final long time, final RetentionChangedDecoder event) {
+    @Override
+    public void onRetentionChanged(final RetentionChangedDecoder event) {
         final boolean suspended = event.orderEntrySuspended() == BooleanType.TRUE;
         batch.reference.add(
                 RETENTION, event.marginNs(), event.scarceMembers(), suspended, sequence, ReferenceRows.time(time));

@@ -1,20 +1,20 @@
 package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.AuditDetails;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
 import io.unidatum.exchange.sbe.event.AccountLimitsChangedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
 import io.unidatum.exchange.sbe.event.DeadManTimerSetDecoder;
 import io.unidatum.exchange.sbe.event.InstrumentRulesChangedDecoder;
+import io.unidatum.exchange.sbe.event.SpendingChangedDecoder;
 import io.unidatum.exchange.sbe.event.SpendingLimitChangedDecoder;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Translates risk and market events into rows: limits, rules, timers, connections, auctions. Not thread safe. */
-final class RiskTranslator {
+final class RiskTranslator extends Translator {
     private static final String RULES = """
         UPDATE instruments SET max_order_quantity = ?, protection_band = ?, collar = ?, halt_duration_ns = ?,
           auction_duration_ns = ?, sequence = ?, updated_at = ?
@@ -42,8 +42,8 @@ final class RiskTranslator {
         this.deadManTimeouts = new HashMap<>(deadManTimeouts);
     }
 
-    static void onRules(
-            final JournalBatch batch, final long sequence, final long time, final InstrumentRulesChangedDecoder event) {
+    @Override
+    public void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {
         batch.reference.add(
                 RULES,
                 event.maxOrderQuantity(),
@@ -65,8 +65,8 @@ final class RiskTranslator {
         batch.audit(sequence, time, null, event.origin(), details);
     }
 
-    static void onLimits(
-            final JournalBatch batch, final long sequence, final long time, final AccountLimitsChangedDecoder event) {
+    @Override
+    public void onAccountLimitsChanged(final AccountLimitsChangedDecoder event) {
         batch.reference.add(
                 LIMITS,
                 event.account(),
@@ -85,8 +85,8 @@ final class RiskTranslator {
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    static void onConnection(
-            final JournalBatch batch, final long sequence, final long time, final ConnectionChangedDecoder event) {
+    @Override
+    public void onConnectionChanged(final ConnectionChangedDecoder event) {
         final AuditDetails details = new AuditDetails("ConnectionChanged")
                 .amount("connectionId", event.connectionId())
                 .amount("sessionId", event.sessionId())
@@ -96,7 +96,8 @@ final class RiskTranslator {
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 
-    void onDeadMan(final JournalBatch batch, final long sequence, final long time, final DeadManTimerSetDecoder event) {
+    @Override
+    public void onDeadManTimerSet(final DeadManTimerSetDecoder event) {
         final long account = event.account();
         final boolean runs = event.deadline() != 0;
         final long timeout = runs ? event.timeoutNs() : 0;
@@ -111,8 +112,8 @@ final class RiskTranslator {
         }
     }
 
-    static void onUncrossed(
-            final JournalBatch batch, final long sequence, final long time, final AuctionUncrossedDecoder event) {
+    @Override
+    public void onAuctionUncrossed(final AuctionUncrossedDecoder event) {
         batch.auctions
                 .row()
                 .putLong(sequence)
@@ -124,8 +125,13 @@ final class RiskTranslator {
                 .putTime(time);
     }
 
-    static void onSpendingLimit(
-            final JournalBatch batch, final long sequence, final long time, final SpendingLimitChangedDecoder event) {
+    @Override
+    public void onSpendingChanged(final SpendingChangedDecoder event) {
+        // Nothing to record: the trades and withdrawals that count against a spending limit have their own rows.
+    }
+
+    @Override
+    public void onSpendingLimitChanged(final SpendingLimitChangedDecoder event) {
         final AuditDetails details = new AuditDetails("SpendingLimitChanged").amount("apiKeyId", event.apiKeyId());
         if (event.assetId() == 0) {
             details.flag("lifted", true);

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.ledger.events;
 
 import io.unidatum.exchange.ledger.rows.BalanceRows;
-import io.unidatum.exchange.ledger.rows.JournalBatch;
 import io.unidatum.exchange.ledger.rows.StartPoint;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -11,23 +10,27 @@ import io.unidatum.exchange.sbe.event.EncodingVersionChangedDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 
 /** Translates trades into trade, order, balance, position and candle rows. Not thread safe. */
-final class TradeTranslator {
+final class TradeTranslator extends Translator {
     /** The first encoding version in which the state machine tracks positions. */
     private static final int POSITIONS_SINCE = 2;
 
     private final InstrumentAssets instruments;
+    private final DecMovements dec;
     private boolean countsPositions;
 
-    TradeTranslator(final InstrumentAssets instruments, final boolean countsPositions) {
+    TradeTranslator(final InstrumentAssets instruments, final DecMovements dec, final boolean countsPositions) {
         this.instruments = instruments;
+        this.dec = dec;
         this.countsPositions = countsPositions;
     }
 
-    void onEncodingVersion(final EncodingVersionChangedDecoder event) {
+    @Override
+    public void onEncodingVersionChanged(final EncodingVersionChangedDecoder event) {
         countsPositions = event.encodingVersion() >= POSITIONS_SINCE;
     }
 
-    void onTrade(final JournalBatch batch, final long sequence, final long time, final TradeDecoder event) {
+    @Override
+    public void onTrade(final TradeDecoder event) {
         final StartPoint.Assets assets = instruments.of(event.instrumentId(), sequence);
         final long maker = event.makerAccount();
         final long taker = event.takerAccount();
@@ -91,6 +94,7 @@ final class TradeTranslator {
             batch.positions.fill(maker, event.instrumentId(), !takerBuys, quantity, notional, sequence);
             batch.positions.fill(taker, event.instrumentId(), takerBuys, quantity, notional, sequence);
         }
+        batch.hasDecTrade |= dec.onTrade(sequence, time, event);
     }
 
     private static int statusOf(final long leaves) {

@@ -37,7 +37,7 @@ class OrderTranslatorTest {
         final OrderAcceptedDecoder event = new OrderAcceptedDecoder()
                 .wrap(buffer, 0, OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
 
-        assertThatThrownBy(() -> translator.onAccepted(new JournalBatch(), 5, 0, event))
+        assertThatThrownBy(() -> translator.at(new JournalBatch(), 5, 0).onOrderAccepted(event))
                 .isInstanceOf(LedgerFault.class)
                 .hasMessageContainingAll("Event 5", "order type", "newer version");
     }
@@ -53,7 +53,7 @@ class OrderTranslatorTest {
         final OrderCancelledDecoder event = new OrderCancelledDecoder()
                 .wrap(buffer, 0, OrderCancelledDecoder.BLOCK_LENGTH, OrderCancelledDecoder.SCHEMA_VERSION);
 
-        assertThatThrownBy(() -> translator.onCancelled(new JournalBatch(), 5, 0, event))
+        assertThatThrownBy(() -> translator.at(new JournalBatch(), 5, 0).onOrderCancelled(event))
                 .isInstanceOf(LedgerFault.class)
                 .hasMessageContainingAll("Event 5", "cancel reason", "newer version");
     }
