@@ -82,7 +82,7 @@ final class SettlementSession {
         window = new NettingWindow(context, signer, book, space, control.layout(), control.chain());
         writer = new RecordWriter(context, database, book, updates, counts);
         seedChange = new SeedChange(context, database, client, guard, book, new WalletKeys(signer));
-        funds = context.funds.create(new SettlementTransfers(
+        funds = context.funds.create(new TransferService(
                 context, database, client, signer, control.chain(), book, guard, space, submitter, writer));
     }
 
