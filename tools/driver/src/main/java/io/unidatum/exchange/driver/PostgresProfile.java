@@ -1,4 +1,4 @@
-package io.unidatum.exchange.ledger;
+package io.unidatum.exchange.driver;
 
 import java.util.List;
 import java.util.stream.Stream;
