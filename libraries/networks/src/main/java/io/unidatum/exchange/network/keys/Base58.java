@@ -1,5 +1,6 @@
 package io.unidatum.exchange.network.keys;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
 import java.util.Arrays;
 
@@ -58,6 +59,6 @@ public final class Base58 {
     }
 
     private static byte[] checksum(final byte[] bytes) {
-        return Arrays.copyOf(Secp256k1.sha256(Secp256k1.sha256(bytes)), CHECKSUM_LENGTH);
+        return Arrays.copyOf(Sha256.of(Sha256.of(bytes)), CHECKSUM_LENGTH);
     }
 }
