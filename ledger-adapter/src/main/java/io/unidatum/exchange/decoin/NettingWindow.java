@@ -178,6 +178,7 @@ final class NettingWindow {
                     nonce,
                     TimeUnit.MILLISECONDS.toSeconds(nowMs));
             transfers.add(new OpenTransfer(
+                    OpenTransfer.Kind.SETTLEMENT,
                     id,
                     ids[0],
                     sender,
@@ -187,6 +188,8 @@ final class NettingWindow {
                     transfer.id(),
                     sender == null ? transfer.unsignedBody() : keys.signedBody(transfer, sender),
                     OpenTransfer.State.PREPARED,
+                    0,
+                    0,
                     0));
         }
         return transfers;

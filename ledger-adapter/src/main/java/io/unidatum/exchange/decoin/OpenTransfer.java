@@ -44,21 +44,6 @@ final class OpenTransfer {
     private long lookUpAtMs;
     private boolean owed;
 
-    /** Creates a transfer that belongs to a batch. */
-    OpenTransfer(
-            final long id,
-            final long batchId,
-            final Wallet sender,
-            final Wallet recipient,
-            final long amount,
-            final long nonce,
-            final String txId,
-            final String body,
-            final State state,
-            final long acceptedAtMs) {
-        this(Kind.SETTLEMENT, id, batchId, sender, recipient, amount, nonce, txId, body, state, acceptedAtMs, 0, 0);
-    }
-
     /** Creates a transfer of any kind. {@code batchId} and {@code withdrawalId} are 0 if they do not apply. */
     OpenTransfer(
             final Kind kind,

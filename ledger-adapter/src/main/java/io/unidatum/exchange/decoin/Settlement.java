@@ -82,7 +82,7 @@ public final class Settlement implements LedgerCompanion {
         source = dataSource;
         agent = new SettlementAgent(context, dataSource, terms, tail);
         runner = new AgentRunner(
-                context.idleStrategySupplier == null ? agent.wakeup() : context.idleStrategySupplier.get(),
+                agent.wakeup(),
                 ex -> LOGGER.error("unhandled error in the settlement thread", ex),
                 null,
                 watchdog.watch(agent));

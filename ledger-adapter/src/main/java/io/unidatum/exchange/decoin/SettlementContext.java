@@ -8,9 +8,7 @@ import io.unidatum.exchange.runtime.settings.SettingField;
 import io.unidatum.exchange.runtime.time.SteadyClock;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.function.Supplier;
 import org.agrona.concurrent.EpochClock;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -126,9 +124,6 @@ public final class SettlementContext {
 
     /** The clock must not jump, or an in-doubt period could end early and a transfer be posted twice. */
     public EpochClock clock = new SteadyClock(SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
-
-    /** The agent's idle strategy; null to park until signalled. */
-    public Supplier<IdleStrategy> idleStrategySupplier;
 
     /** Hooks at which tests simulate a crash. */
     public CrashPoints<SettlementStep> crashPoints = CrashPoints.none();

@@ -62,7 +62,7 @@ class FrozenWalletTest extends SolvencyHarness {
 
     @Test
     void shouldNotReturnColdFundsToAFrozenWallet() throws Exception {
-        final ColdReturn back = new ColdReturn(settings);
+        final ColdReturn back = new ColdReturn(settings, null, warning -> {});
         final NetworkAsset usd = settings.asset("USD");
         token.mint(COLD, dollars(100));
 

@@ -69,6 +69,19 @@ class RecordPlanTest {
     }
 
     private static OpenTransfer transfer(final long id) {
-        return new OpenTransfer(id, id, null, null, 1, id, "tx", "x", OpenTransfer.State.PREPARED, 0);
+        return new OpenTransfer(
+                OpenTransfer.Kind.SETTLEMENT,
+                id,
+                id,
+                null,
+                null,
+                1,
+                id,
+                "tx",
+                "x",
+                OpenTransfer.State.PREPARED,
+                0,
+                0,
+                0);
     }
 }

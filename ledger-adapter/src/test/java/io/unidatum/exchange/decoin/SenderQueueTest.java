@@ -100,6 +100,7 @@ class SenderQueueTest {
             final Transfer transfer =
                     new Transfer(Transfer.SYSTEM, "DEC" + "0".repeat(40), 10, metadata, 0, START_MS + i);
             transfers.add(new OpenTransfer(
+                    OpenTransfer.Kind.SETTLEMENT,
                     i + 1,
                     1,
                     null,
@@ -109,6 +110,8 @@ class SenderQueueTest {
                     transfer.id(),
                     transfer.unsignedBody(),
                     OpenTransfer.State.PREPARED,
+                    0,
+                    0,
                     0));
         }
         return transfers;

@@ -53,10 +53,6 @@ final class RecordCopy {
         identity = read().map(RecordContents::identity).orElse(RecordIdentity.NONE);
     }
 
-    RecordIdentity identity() {
-        return identity;
-    }
-
     /** Returns the time of the last update in epoch ms; 0 if there is no copy. */
     long updatedMs() {
         return copy.toFile().lastModified();

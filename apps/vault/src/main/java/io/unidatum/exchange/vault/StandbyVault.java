@@ -101,10 +101,6 @@ public final class StandbyVault implements AutoCloseable {
         return released;
     }
 
-    int port() {
-        return server.port();
-    }
-
     @Override
     public void close() {
         watch.shutdownNow();

@@ -27,11 +27,6 @@ public final class ColdReturn {
     private final KeyOrigin key;
     private final Consumer<String> warnings;
 
-    /** Derives the network's addresses, for transactions without key paths. Warnings are discarded. */
-    public ColdReturn(final NetworkSettings settings) {
-        this(settings, null, warning -> {});
-    }
-
     /**
      * Derives the network's addresses.
      *

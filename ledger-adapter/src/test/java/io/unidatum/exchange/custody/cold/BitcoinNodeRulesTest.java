@@ -91,7 +91,8 @@ class BitcoinNodeRulesTest extends BitcoinHarness {
     @Test
     void shouldKnowTheCoinsThatAnAddressHadBeforeItWasWatched() throws Exception {
         assertThat(text(COLD_COINS)).isEqualTo(Long.toString(20 * ONE));
-        assertThat(new ColdReturn(settings).unsigned(settings.coin(), BigInteger.valueOf(19 * ONE), dataSource))
+        assertThat(new ColdReturn(settings, null, warning -> {})
+                        .unsigned(settings.coin(), BigInteger.valueOf(19 * ONE), dataSource))
                 .startsWith("cHNidP8");
         assertThat(reconcile(true).text()).contains("wallets 21 = ledger 0 + reserve 21");
 
@@ -111,8 +112,8 @@ class BitcoinNodeRulesTest extends BitcoinHarness {
     void shouldNotOfferAColdCoinThatAnUnconfirmedReturnSpends() throws Exception {
         chain.spend(text("SELECT coin_id FROM network_coins WHERE account_id = -1"), 20 * ONE, 3, 1, 5);
 
-        assertThatThrownBy(
-                        () -> new ColdReturn(settings).unsigned(settings.coin(), BigInteger.valueOf(ONE), dataSource))
+        assertThatThrownBy(() -> new ColdReturn(settings, null, warning -> {})
+                        .unsigned(settings.coin(), BigInteger.valueOf(ONE), dataSource))
                 .hasMessageContaining("has only 0");
     }
 

@@ -192,7 +192,7 @@ class BitcoinPayoutTest extends NetworkHarness {
         final String previous = chain.mine(COLD, List.of(2 * ONE), 1);
         runUntil("SELECT count(*) FROM network_coins", "1");
         chain.prune();
-        assertThat(psbt(new ColdReturn(settings))).contains(previous);
+        assertThat(psbt(new ColdReturn(settings, null, warning -> {}))).contains(previous);
     }
 
     /** Earlier releases did not store the transactions that pay the cold address. */

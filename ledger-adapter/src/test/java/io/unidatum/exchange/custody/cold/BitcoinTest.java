@@ -259,7 +259,7 @@ class BitcoinTest extends NetworkHarness {
         // The balance of 60 BTC exceeds the hot wallet's maximum of 50 BTC, so all but 25 BTC move to cold storage.
         runUntil("SELECT sum(units) FROM network_coins WHERE account_id = -1", "" + 35 * ONE);
         assertReconciled();
-        final ColdReturn back = new ColdReturn(settings);
+        final ColdReturn back = new ColdReturn(settings, null, warning -> {});
         final String psbt = back.unsigned(settings.coin(), BigInteger.valueOf(ONE), dataSource);
         assertThat(psbt).startsWith("cHNidP8");
         assertThatThrownBy(() -> back.send(psbt)).hasMessageContaining("finalize");

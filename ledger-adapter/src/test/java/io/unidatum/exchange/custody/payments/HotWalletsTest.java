@@ -157,7 +157,7 @@ class HotWalletsTest extends PayingHarness {
         restart();
         anvil.pay(cold, ether(5));
         runUntil(() -> anvil.balance(cold, false), ether(5));
-        final ColdReturn back = new ColdReturn(settings);
+        final ColdReturn back = new ColdReturn(settings, null, warning -> {});
         assertThatThrownBy(() -> back.unsigned(settings.coin(), ether(6), null)).hasMessageContaining("has only 5 ETH");
         assertThat(back.unsigned(settings.coin(), ether(2), null))
                 .startsWith("0x02")
