@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /** The in-memory state of all wallets and open transfers. Confined to the settlement thread. */
 final class WalletBook {
@@ -190,13 +191,7 @@ final class WalletBook {
 
     /** Sums the custody wallets' absolute differences from their targets, after pending transfers, in base units. */
     long unplannedDifference() {
-        long difference = 0;
-        for (final Wallet wallet : activeWallets()) {
-            if (!wallet.isClearing()) {
-                difference += Math.abs(wallet.target() - wallet.have());
-            }
-        }
-        return difference;
+        return difference(Wallet::have);
     }
 
     /** Whether the wallets need no further transfers. A plan may have left some out, for lack of room in a block. */
@@ -215,10 +210,14 @@ final class WalletBook {
 
     /** Sums the custody wallets' absolute differences from their targets, before pending transfers, in base units. */
     long custodyDifference() {
+        return difference(Wallet::settled);
+    }
+
+    private long difference(final ToLongFunction<Wallet> balance) {
         long difference = 0;
         for (final Wallet wallet : activeWallets()) {
             if (!wallet.isClearing()) {
-                difference += Math.abs(wallet.target() - wallet.settled());
+                difference += Math.abs(wallet.target() - balance.applyAsLong(wallet));
             }
         }
         return difference;

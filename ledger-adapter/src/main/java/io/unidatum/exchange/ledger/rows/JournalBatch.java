@@ -90,6 +90,7 @@ public final class JournalBatch {
     /** Set if the batch has a trade that was reported to the {@code DecListener}. */
     public boolean hasDecTrade;
 
+    private final CopyRows[] records = {amendments, reductions, firstPrices, auctions, deposits, audit, stateHashes};
     private StartPoint origin;
     private JournalPoint start;
     private JournalPoint lastFrame;
@@ -110,13 +111,9 @@ public final class JournalBatch {
         lastDay = Long.MIN_VALUE;
         reference.clear();
         trades.clear();
-        amendments.clear();
-        reductions.clear();
-        firstPrices.clear();
-        auctions.clear();
-        deposits.clear();
-        audit.clear();
-        stateHashes.clear();
+        for (final CopyRows table : records) {
+            table.clear();
+        }
         origin = newOrigin;
         start = newStart;
         lastFrame = newStart;
@@ -178,20 +175,11 @@ public final class JournalBatch {
 
     /** The number of rows that the batch will touch, apart from those that the compact layout derives. */
     public int rows() {
-        return orders.size()
-                + balances.size()
-                + ledger.size()
-                + reference.size()
-                + trades.size()
-                + positions.size()
-                + candles.size()
-                + amendments.size()
-                + reductions.size()
-                + firstPrices.size()
-                + auctions.size()
-                + deposits.size()
-                + audit.size()
-                + stateHashes.size();
+        int rows = orders.size() + balances.size() + ledger.size() + reference.size() + trades.size();
+        for (final CopyRows table : records) {
+            rows += table.size();
+        }
+        return rows + positions.size() + candles.size();
     }
 
     /** Whether no frame has ended in the batch. */
@@ -239,12 +227,8 @@ public final class JournalBatch {
      */
     public void writeRecords(final Connection connection) throws SQLException {
         final PGConnection postgres = connection.unwrap(PGConnection.class);
-        amendments.copyTo(postgres);
-        reductions.copyTo(postgres);
-        firstPrices.copyTo(postgres);
-        auctions.copyTo(postgres);
-        deposits.copyTo(postgres);
-        audit.copyTo(postgres);
-        stateHashes.copyTo(postgres);
+        for (final CopyRows table : records) {
+            table.copyTo(postgres);
+        }
     }
 }
