@@ -2,7 +2,6 @@ package io.unidatum.exchange.decoin;
 
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.GateAccess;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.ledger.events.DecListener;
 import io.unidatum.exchange.ledger.fence.Database;
@@ -202,7 +201,7 @@ public final class SettlementAgent implements Agent {
         if (context.signer != null) {
             return context.signer;
         }
-        return new LocalTransferSigner(
+        return new TransferSigner(
                 MasterSeed.load(context.seedFile),
                 context.oldSeedFile == null || !Files.exists(context.oldSeedFile)
                         ? List.of()

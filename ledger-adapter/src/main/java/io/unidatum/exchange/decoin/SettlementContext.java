@@ -90,7 +90,7 @@ public final class SettlementContext {
      */
     public Path oldSeedFile;
 
-    /** An alternative to the seed file, such as an external signing service. */
+    /** An alternative to the seed file. */
     public TransferSigner signer;
 
     /** How many transfers may be pending before new windows wait; at most 2,000. */

@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.KeyPath;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.devnet.DecoinDevnet;
@@ -35,12 +34,12 @@ import java.util.function.BooleanSupplier;
  */
 public abstract class ChainHarness implements AutoCloseable {
     /** Signs for all of the exchange's wallets. */
-    public static final TransferSigner SIGNER = new LocalTransferSigner(MasterSeed.of(new byte[32]));
+    public static final TransferSigner SIGNER = new TransferSigner(MasterSeed.of(new byte[32]));
 
     /** One DEC in base units. */
     public static final long DEC = 100_000_000L;
 
-    private static final TransferSigner OUTSIDE = new LocalTransferSigner(MasterSeed.of(new byte[17]));
+    private static final TransferSigner OUTSIDE = new TransferSigner(MasterSeed.of(new byte[17]));
     private static final KeyPath OUTSIDE_PATH = new KeyPath(KeyPath.Branch.CUSTODY, 0);
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long TIME = 1_700_000_000L;

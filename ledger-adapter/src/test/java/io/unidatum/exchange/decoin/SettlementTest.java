@@ -3,7 +3,7 @@ package io.unidatum.exchange.decoin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.network.keys.MasterSeed;
 import io.unidatum.exchange.runtime.postgres.Sql;
@@ -219,7 +219,7 @@ class SettlementTest {
         harness.runUntilMessage("settling");
         harness.crash();
         final SettlementContext ctx = SettlementHarness.fastContext();
-        ctx.signer = new LocalTransferSigner(MasterSeed.of(new byte[16]));
+        ctx.signer = new TransferSigner(MasterSeed.of(new byte[16]));
         harness.startAgent(ctx);
         harness.runUntilMessage("set CUSTODY_SEED_FILE to the right file");
         harness.crash();

@@ -14,8 +14,8 @@ import io.unidatum.exchange.decoin.funds.FundsContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
 import io.unidatum.exchange.decoin.node.KeyPath;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.Transfer;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.devnet.DevnetFaults.Fault;
@@ -46,9 +46,9 @@ class FundsClusterTest {
     private static final long DEC = 100_000_000L;
     private static final long FEE = 1_000;
     private static final long ACCOUNT = ExchangeTestCluster.FIRST_ACCOUNT;
-    private static final LocalTransferSigner SIGNER = new LocalTransferSigner(MasterSeed.of(new byte[32]));
+    private static final TransferSigner SIGNER = new TransferSigner(MasterSeed.of(new byte[32]));
     private static final String OUTSIDE = DecoinAddress.of(
-            new LocalTransferSigner(MasterSeed.of(new byte[16])).publicKey(new KeyPath(KeyPath.Branch.DEPOSIT, 1)));
+            new TransferSigner(MasterSeed.of(new byte[16])).publicKey(new KeyPath(KeyPath.Branch.DEPOSIT, 1)));
 
     private final TestPostgres postgres = TestPostgres.shared();
     private final HttpClient http = HttpClient.newHttpClient();

@@ -11,7 +11,7 @@ import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.Settlement;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.devnet.DecoinDevnet;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
@@ -184,7 +184,7 @@ class LifecycleClusterTest {
     private LedgerAdapter launch(final ExchangeTestCluster cluster, final URI node) {
         final SettlementContext settlement = new SettlementContext();
         settlement.nodeUrl = node;
-        settlement.signer = new LocalTransferSigner(MasterSeed.of(new byte[32]));
+        settlement.signer = new TransferSigner(MasterSeed.of(new byte[32]));
         settlement.developmentFunding = true;
         settlement.custodyMode = CustodyMode.SEGREGATED;
         settlement.clearingWallets = 1;

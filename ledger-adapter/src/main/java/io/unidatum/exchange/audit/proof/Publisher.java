@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.unidatum.exchange.custody.session.AssetScales;
 import io.unidatum.exchange.custody.vault.VaultClient;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.ledger.fence.Database;
 import io.unidatum.exchange.ledger.fence.Term;
@@ -63,9 +62,7 @@ final class Publisher {
         reading = new Database(source);
         writing = new Database(source, term);
         vault = context.custody.vaultUrl == null ? null : context.custody.vault();
-        decoin = context.decoinSeedFile == null
-                ? null
-                : new LocalTransferSigner(MasterSeed.load(context.decoinSeedFile));
+        decoin = context.decoinSeedFile == null ? null : new TransferSigner(MasterSeed.load(context.decoinSeedFile));
     }
 
     /** Builds, signs and commits the next statement. */

@@ -2,7 +2,6 @@ package io.unidatum.exchange.decoin.funds;
 
 import io.unidatum.exchange.decoin.CrashPoints;
 import io.unidatum.exchange.decoin.CrashPoints.FundsStep;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.ledger.cluster.CommandGateway;
 import io.unidatum.exchange.network.keys.MasterSeed;
@@ -84,7 +83,7 @@ public final class FundsContext {
 
     synchronized TransferSigner signer() throws IOException {
         if (signer == null) {
-            signer = new LocalTransferSigner(MasterSeed.load(seedFile));
+            signer = new TransferSigner(MasterSeed.load(seedFile));
         }
         return signer;
     }

@@ -2,7 +2,6 @@ package io.unidatum.exchange.decoin.trial;
 
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.KeyPath;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.Transfer;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.network.keys.MasterSeed;
@@ -21,7 +20,7 @@ final class TrialWallet {
     TrialWallet() {
         final byte[] seed = new byte[SEED_BYTES];
         new SecureRandom().nextBytes(seed);
-        signer = new LocalTransferSigner(MasterSeed.of(seed));
+        signer = new TransferSigner(MasterSeed.of(seed));
         publicKey = signer.publicKey(PATH);
     }
 

@@ -9,7 +9,6 @@ import io.unidatum.exchange.decoin.SettlementAgent;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.DecoinAddress;
 import io.unidatum.exchange.decoin.node.KeyPath;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.decoin.recovery.Adoption;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
@@ -51,7 +50,7 @@ final class FundsHarness extends ChainHarness {
 
     private static final List<String> SEQUENCES = List.of("settlement_batch_ids", "settlement_transfer_ids");
 
-    private static final TransferSigner OUTSIDE = new LocalTransferSigner(MasterSeed.of(new byte[16]));
+    private static final TransferSigner OUTSIDE = new TransferSigner(MasterSeed.of(new byte[16]));
 
     private final ScriptedExchange exchange;
     private Funds funds;

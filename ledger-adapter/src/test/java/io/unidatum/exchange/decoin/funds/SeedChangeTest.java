@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.custody.PayoutViews;
 import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.SettlementContext;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
 import io.unidatum.exchange.decoin.node.PostOutcome;
 import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.network.keys.MasterSeed;
@@ -203,7 +202,7 @@ class SeedChangeTest {
     }
 
     private void start(final CustodyMode custody, final int seed, final int... oldSeeds) {
-        final TransferSigner signer = new LocalTransferSigner(
+        final TransferSigner signer = new TransferSigner(
                 seed(seed),
                 Arrays.stream(oldSeeds).mapToObj(SeedChangeTest::seed).toList());
         final FundsContext ctx = FundsHarness.fastFunds();

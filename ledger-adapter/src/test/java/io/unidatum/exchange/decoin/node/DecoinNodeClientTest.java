@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DecoinNodeClientTest {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final KeyPath PATH = new KeyPath(KeyPath.Branch.CUSTODY, 0);
-    private static final TransferSigner SIGNER = new LocalTransferSigner(MasterSeed.of(new byte[32]));
+    private static final TransferSigner SIGNER = new TransferSigner(MasterSeed.of(new byte[32]));
     private static final String ADDRESS = DecoinAddress.of(SIGNER.publicKey(PATH));
     private static final String OTHER = DecoinAddress.of(SIGNER.publicKey(new KeyPath(KeyPath.Branch.CUSTODY, 1)));
 

@@ -12,7 +12,7 @@ class KeyPathTest {
     @Test
     void shouldDeriveADistinctStableKeyForEachWallet() {
         final TransferSigner signer =
-                new LocalTransferSigner(MasterSeed.of(HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f")));
+                new TransferSigner(MasterSeed.of(HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f")));
         final KeyPath custody = new KeyPath(KeyPath.Branch.CUSTODY, 0);
         assertThat(custody).hasToString("m/44'/4474179'/1'/0/0");
         assertThat(DecoinAddress.of(signer.publicKey(custody))).isEqualTo(PINNED);

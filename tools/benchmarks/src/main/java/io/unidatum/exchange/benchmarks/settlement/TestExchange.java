@@ -9,7 +9,7 @@ import io.unidatum.exchange.decoin.CustodyMode;
 import io.unidatum.exchange.decoin.Settlement;
 import io.unidatum.exchange.decoin.SettlementContext;
 import io.unidatum.exchange.decoin.node.DecoinNodeClient;
-import io.unidatum.exchange.decoin.node.LocalTransferSigner;
+import io.unidatum.exchange.decoin.node.TransferSigner;
 import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.ledger.LedgerAdapter;
 import io.unidatum.exchange.ledger.LedgerContext;
@@ -58,7 +58,7 @@ final class TestExchange implements AutoCloseable {
         flow.open(FLOAT);
         final SettlementContext settlementContext = new SettlementContext();
         settlementContext.nodeUrl = node;
-        settlementContext.signer = new LocalTransferSigner(MasterSeed.of(new byte[32]));
+        settlementContext.signer = new TransferSigner(MasterSeed.of(new byte[32]));
         settlementContext.developmentFunding = true;
         settlementContext.custodyMode = mode;
         settlementContext.blockCap = DecoinDevnetContext.RAISED_BLOCK_CAP;
