@@ -5,6 +5,7 @@ import io.unidatum.exchange.ledger.events.DecListener;
 import io.unidatum.exchange.ledger.fence.Terms;
 import io.unidatum.exchange.runtime.Metrics;
 import io.unidatum.exchange.runtime.StatusServer;
+import io.unidatum.exchange.runtime.health.DiagnosedHealth;
 import javax.sql.DataSource;
 
 /**
@@ -12,7 +13,13 @@ import javax.sql.DataSource;
  * of {@code /health} from the beginning; it is started when PostgreSQL is migrated and known to hold the leader's
  * history, and closed before the ledger is.
  */
-public interface LedgerCompanion extends HealthSection, AutoCloseable {
+public interface LedgerCompanion extends AutoCloseable {
+    /** The name of the companion's section in {@code /health}, such as {@code decoin}. */
+    String name();
+
+    /** Called on the status server's thread, so it must be thread safe and must not block. */
+    DiagnosedHealth health();
+
     /**
      * Supplies the adapter's cluster session, once, before {@link #start}. Not called if the adapter has no key, in
      * which case no commands can be sent.

@@ -27,7 +27,7 @@ final class LedgerHealthReporter {
     private final JournalFollower follower;
     private final JournalAcknowledger acknowledger;
     private final FaultListener faults;
-    private final List<? extends HealthSection> sections;
+    private final List<LedgerCompanion> sections;
     private final EpochClock clock;
 
     LedgerHealthReporter(
@@ -36,7 +36,7 @@ final class LedgerHealthReporter {
             final JournalFollower follower,
             final JournalAcknowledger acknowledger,
             final FaultListener faults,
-            final List<? extends HealthSection> sections,
+            final List<LedgerCompanion> sections,
             final EpochClock clock) {
         this.writer = writer;
         this.terms = terms;
