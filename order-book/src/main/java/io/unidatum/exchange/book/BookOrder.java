@@ -58,17 +58,6 @@ public class BookOrder extends QueueNode {
     }
 
     /**
-     * Restores an iceberg whose visible quantity is partly filled.
-     *
-     * @param displayQuantity above 0.
-     * @param visibleQuantity above 0, and at most the smaller of the display quantity and the open quantity.
-     */
-    public final void iceberg(final long displayQuantity, final long visibleQuantity) {
-        display = displayQuantity;
-        visible = visibleQuantity;
-    }
-
-    /**
      * Sets the self-trade prevention mode that applies when this order is the taker.
      *
      * @param selfTradePrevention for this order.
@@ -105,11 +94,6 @@ public class BookOrder extends QueueNode {
     /** The displayed part of the open quantity; all of it, unless it is an iceberg. */
     public final long visible() {
         return display == 0 ? leaves : visible;
-    }
-
-    /** The quantity that an iceberg displays after a refill; 0 if the order is not an iceberg. */
-    public final long display() {
-        return display;
     }
 
     /** The owner tag; 0 if there is none. */

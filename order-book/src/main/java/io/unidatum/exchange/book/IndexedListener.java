@@ -6,7 +6,7 @@ package io.unidatum.exchange.book;
  */
 public interface IndexedListener {
     /** Called when matching reaches a resting order, before the book changes or removes it. */
-    void beforeMatch(int resting);
+    default void beforeMatch(final int resting) {}
 
     /**
      * Called when two orders have traded at the maker's price. Their open quantities are already updated, and a filled
@@ -15,10 +15,10 @@ public interface IndexedListener {
     void onMatch(int maker, int taker, long price, long quantity);
 
     /** Called when two resting orders have traded in an auction. A filled order has left the book. */
-    void onAuctionMatch(int bid, int ask, long price, long quantity);
+    default void onAuctionMatch(final int bid, final int ask, final long price, final long quantity) {}
 
     /** Called when an iceberg has been refilled and moved to the back of its level's queue. */
-    void onRefill(int maker);
+    default void onRefill(final int maker) {}
 
     /**
      * Called when a self-trade was prevented, unless only the taker is cancelled. A cancelled maker has left the book
@@ -28,16 +28,20 @@ public interface IndexedListener {
      * @param makerQuantity the quantity cancelled from the maker, above 0.
      * @param takerQuantity the quantity deducted from the taker; 0 unless it was decremented.
      */
-    void onSelfTrade(int maker, int taker, long makerQuantity, long takerQuantity);
+    default void onSelfTrade(final int maker, final int taker, final long makerQuantity, final long takerQuantity) {}
 
     /**
      * Returns the maximum quantity that a guarded order may trade now. Called before each match of such an order, and
      * by {@link IndexedBook#fillable}, which itself subtracts earlier simulated fills of the same position.
      */
-    long allowed(int order);
+    default long allowed(final int order) {
+        return Long.MAX_VALUE;
+    }
 
     /** Returns a key that all orders whose fills change the same position share, or 0 if there are no others. */
-    long positionKey(int order);
+    default long positionKey(final int order) {
+        return 0;
+    }
 
     /**
      * Called when a guarded order was reduced to its allowed quantity. If that is 0, the order has left the book with
@@ -45,5 +49,5 @@ public interface IndexedListener {
      *
      * @param quantity the cancelled quantity, above 0.
      */
-    void onGuarded(int order, long quantity);
+    default void onGuarded(final int order, final long quantity) {}
 }

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.book;
 
 /**
- * An {@link IndexedBook} for callers whose orders are objects, which extend {@link BookOrder}. It has no id index or
- * order pool; callers that identify orders by id use {@link PooledOrderBook}. Arguments are not validated: behaviour is
+ * An {@link IndexedBook} for simulating a match among orders that are objects, which extend {@link BookOrder}. Callers
+ * that cancel orders or run auctions use {@link PooledOrderBook}. Arguments are not validated: behaviour is
  * undefined if a price or quantity is not positive, or if an order is placed while already resting.
  *
  * <p>Not thread safe. Does not allocate once the book has reached its peak number of orders and levels.
@@ -10,10 +10,9 @@ package io.unidatum.exchange.book;
  * @param <T> the type of every order in the book.
  */
 public final class MatchingBook<T extends BookOrder> {
-    private final ObjectOrders<T> orders;
-    private final IndexedBook core;
+    private final ObjectOrders<T> orders = new ObjectOrders<>();
+    private final IndexedBook core = new IndexedBook(orders, new Callbacks(), new BookPools());
     private final MatchListener<T> listener;
-    private AuctionListener<T> auctionListener;
 
     /**
      * Creates an empty book.
@@ -21,19 +20,7 @@ public final class MatchingBook<T extends BookOrder> {
      * @param listener receives every match.
      */
     public MatchingBook(final MatchListener<T> listener) {
-        this(listener, new BookPools());
-    }
-
-    /**
-     * Creates an empty book that shares its memory with others.
-     *
-     * @param listener receives every match.
-     * @param pools shared only with books on the same thread.
-     */
-    public MatchingBook(final MatchListener<T> listener, final BookPools pools) {
         this.listener = listener;
-        orders = new ObjectOrders<>(pools);
-        core = new IndexedBook(orders, new Callbacks(), pools);
     }
 
     /**
@@ -55,25 +42,8 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * Returns the quantity that {@link #match} would fill now, without modifying the book. The result is exact: it
-     * includes hidden quantity, limits guarded orders to their allowance, and stops at a self-trade that would cancel
-     * or decrement the taker.
-     *
-     * @param taker the order to simulate, which must not be resting.
-     * @param worstPrice the price limit.
-     * @param wanted the quantity at which to stop counting, above 0.
-     * @return a quantity from 0 to {@code wanted}.
-     */
-    public long fillable(final T taker, final long worstPrice, final long wanted) {
-        final int index = orders.lend(taker);
-        final long result = core.fillable(index, worstPrice, wanted);
-        orders.release(index);
-        return result;
-    }
-
-    /**
-     * Returns whether {@link #match} would fill an order completely now, without modifying the book. Unlike
-     * {@link #fillable}, it can take a time that does not depend on the size of the book.
+     * Returns whether {@link #match} would fill an order completely now, without modifying the book. It
+     * can take a time that does not depend on the size of the book.
      *
      * @param taker the order to simulate, which must not be resting.
      * @param worstPrice the price limit.
@@ -106,41 +76,6 @@ public final class MatchingBook<T extends BookOrder> {
     }
 
     /**
-     * Ends an auction by matching bids at or above a price with asks at or below it, all at that price, until one side
-     * is exhausted. Orders trade in price-time priority with their full open quantity. An iceberg whose visible
-     * quantity is used up is refilled at the back of its level, as in {@link #match}. Self-trade prevention does not
-     * apply. Guarded orders are first reduced to the quantity that the {@link MatchListener} allows.
-     *
-     * <p>The book is not crossed on return. One round suffices at the price that {@link Auction} finds, unless guarded
-     * orders were reduced. In that case the price is recomputed, with the original price as the reference, and matching
-     * repeats until nothing crosses.
-     *
-     * @param price the auction price.
-     * @param matches receives the matches.
-     */
-    public void uncross(final long price, final AuctionListener<T> matches) {
-        auctionListener = matches;
-        core.uncross(price);
-    }
-
-    /**
-     * Runs one round of {@link #uncross} at the given price. The book may remain crossed if guarded orders were reduced
-     * or if the price is not the auction price.
-     *
-     * @param price the auction price.
-     * @param matches receives the matches.
-     */
-    public void uncrossOnce(final long price, final AuctionListener<T> matches) {
-        auctionListener = matches;
-        core.uncrossOnce(price);
-    }
-
-    /** Whether the best bid is at or above the best ask. */
-    public boolean isCrossed() {
-        return core.isCrossed();
-    }
-
-    /**
      * Puts an order at the back of its level without matching it.
      *
      * @param order the order, which must not cross the opposite side except during an auction's call phase.
@@ -148,25 +83,6 @@ public final class MatchingBook<T extends BookOrder> {
     public void rest(final T order) {
         final int index = orders.add(order);
         core.rest(index, order.sideOrdinal, orders.price(index));
-    }
-
-    /**
-     * Removes a resting order.
-     *
-     * @param order that rests in this book.
-     */
-    public void remove(final T order) {
-        core.remove(order.number);
-    }
-
-    /**
-     * Reduces a resting order without changing its queue position. An iceberg loses hidden quantity first.
-     *
-     * @param order an order that rests in this book.
-     * @param newLeaves the new open quantity, above 0 and below the current one.
-     */
-    public void reduce(final T order, final long newLeaves) {
-        core.reduce(order.number, newLeaves);
     }
 
     /**
@@ -190,48 +106,6 @@ public final class MatchingBook<T extends BookOrder> {
         return core.worse(side, level);
     }
 
-    /**
-     * The level at a price.
-     *
-     * @param side of the book.
-     * @param price to look up.
-     * @return null if nothing rests there.
-     */
-    public PriceLevel level(final BookSide side, final long price) {
-        return core.level(side, price);
-    }
-
-    /**
-     * Checks whether a quantity can be added to a side.
-     *
-     * @param side of the book.
-     * @param quantity the quantity to add.
-     * @return true if the side's total would still fit in a {@code long}.
-     */
-    public boolean hasRoomFor(final BookSide side, final long quantity) {
-        return core.hasRoomFor(side, quantity);
-    }
-
-    /**
-     * Returns the total open quantity of a side, including hidden quantity.
-     *
-     * @param side of the book.
-     * @return the quantity in the caller's unit.
-     */
-    public long openQuantity(final BookSide side) {
-        return core.openQuantity(side);
-    }
-
-    /**
-     * Returns the visible quantity removed by the latest in-place reduction on a side, whatever its cause.
-     *
-     * @param side of the book.
-     * @return the full reduction, unless the order is an iceberg.
-     */
-    public long withdrawn(final BookSide side) {
-        return core.withdrawn(side);
-    }
-
     IndexedBook core() {
         return core;
     }
@@ -239,28 +113,8 @@ public final class MatchingBook<T extends BookOrder> {
     /** Translates the core's callbacks from indexes to objects. */
     private final class Callbacks implements IndexedListener {
         @Override
-        public void beforeMatch(final int resting) {
-            listener.beforeMatch(orders.get(resting));
-        }
-
-        @Override
         public void onMatch(final int maker, final int taker, final long price, final long quantity) {
             listener.onMatch(orders.get(maker), orders.get(taker), price, quantity);
-        }
-
-        @Override
-        public void onAuctionMatch(final int bid, final int ask, final long price, final long quantity) {
-            auctionListener.onAuctionMatch(orders.get(bid), orders.get(ask), price, quantity);
-        }
-
-        @Override
-        public void onRefill(final int maker) {
-            listener.onRefill(orders.get(maker));
-        }
-
-        @Override
-        public void onSelfTrade(final int maker, final int taker, final long makerQuantity, final long takerQuantity) {
-            listener.onSelfTrade(orders.get(maker), orders.get(taker), makerQuantity, takerQuantity);
         }
 
         @Override
@@ -270,12 +124,7 @@ public final class MatchingBook<T extends BookOrder> {
 
         @Override
         public long positionKey(final int order) {
-            return listener.positionKey(orders.get(order));
-        }
-
-        @Override
-        public void onGuarded(final int order, final long quantity) {
-            listener.onGuarded(orders.get(order), quantity);
+            return orders.owner(order);
         }
     }
 }

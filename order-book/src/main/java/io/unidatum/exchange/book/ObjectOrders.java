@@ -2,18 +2,16 @@ package io.unidatum.exchange.book;
 
 import java.util.Arrays;
 
-/** Presents the {@link BookOrder}s of a {@link MatchingBook} to its {@link IndexedBook}, by lending them indexes. */
+/** Presents {@link BookOrder}s to an {@link IndexedBook}, by lending them indexes. */
 final class ObjectOrders<T extends BookOrder> implements IndexedOrders {
     private static final int INITIAL_CAPACITY = 16;
 
-    final BookPools pools;
     private BookOrder[] orders = new BookOrder[INITIAL_CAPACITY];
     private int[] free = new int[INITIAL_CAPACITY];
     private int freeCount;
     private int end = NONE + 1;
 
-    ObjectOrders(final BookPools pools) {
-        this.pools = pools;
+    ObjectOrders() {
         orders[NONE] = new BookOrder();
     }
 

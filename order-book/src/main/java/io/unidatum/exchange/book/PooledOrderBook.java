@@ -4,15 +4,15 @@ import io.unidatum.exchange.book.OrderBookListener.CancelCause;
 import io.unidatum.exchange.book.OrderBookListener.RejectCause;
 
 /**
- * An {@link OrderBook} built from a {@link MatchingBook}, an order pool and an id index. Does not allocate once it has
+ * An {@link OrderBook} built from an {@link IndexedBook}, an order pool and an id index. Does not allocate once it has
  * reached its peak number of orders and levels.
  */
 public final class PooledOrderBook implements OrderBook {
     private final OrderBookListener listener;
-    private final MatchingBook<PooledOrder> book = new MatchingBook<>(new Matches());
+    private final ObjectOrders<PooledOrder> orders = new ObjectOrders<>();
+    private final IndexedBook book = new IndexedBook(orders, new Matches(), new BookPools());
     private final OrderIds ids = new OrderIds();
     private final Auction auction = new Auction();
-    private final AuctionListener<PooledOrder> auctionMatches = this::onAuctionMatch;
     private PooledOrder pool;
     private boolean collecting;
 
@@ -70,7 +70,7 @@ public final class PooledOrderBook implements OrderBook {
             listener.rejected(orderId, RejectCause.UNKNOWN_ORDER);
             return;
         }
-        book.remove(order);
+        book.remove(order.number);
         release(order);
         cancelled(order, CancelCause.REQUESTED);
     }
@@ -83,7 +83,7 @@ public final class PooledOrderBook implements OrderBook {
         } else if (newLeaves <= 0 || newLeaves >= order.leaves) {
             listener.rejected(orderId, RejectCause.INVALID_QUANTITY);
         } else {
-            book.reduce(order, newLeaves);
+            book.reduce(order.number, newLeaves);
             listener.reduced(orderId, newLeaves);
         }
     }
@@ -100,7 +100,7 @@ public final class PooledOrderBook implements OrderBook {
             listener.rejected(orderId, cause);
             return;
         }
-        book.remove(order);
+        book.remove(order.number);
         order.price = newPrice;
         order.leaves = newLeaves;
         order.iceberg(order.display);
@@ -109,7 +109,7 @@ public final class PooledOrderBook implements OrderBook {
             listener.replaced(orderId, newPrice, newLeaves);
             place(order, TimeInForce.GTC, false);
         } else {
-            book.rest(order);
+            book.rest(orders.add(order), order.sideOrdinal, order.price);
             listener.replaced(orderId, newPrice, newLeaves);
             rested(order);
         }
@@ -132,7 +132,7 @@ public final class PooledOrderBook implements OrderBook {
         auction.find(book, reference);
         listener.uncrossed(auction.price(), auction.volume(), auction.surplus());
         if (auction.volume() != 0) {
-            book.uncross(auction.price(), auctionMatches);
+            book.uncross(auction.price());
         }
     }
 
@@ -236,7 +236,7 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     private boolean wouldTake(final BookSide side, final long price) {
-        return book.core().opposite(side).reaches(price);
+        return book.wouldMatch(side.ordinal(), price);
     }
 
     private PooledOrder accept(
@@ -259,11 +259,14 @@ public final class PooledOrderBook implements OrderBook {
             rest(order);
             return;
         }
-        if (timeInForce == TimeInForce.FOK && book.fillable(order, order.price, order.leaves) < order.leaves) {
+        final int taker = orders.lend(order);
+        if (timeInForce == TimeInForce.FOK && book.fillable(taker, order.price, order.leaves) < order.leaves) {
+            orders.release(taker);
             drop(order, CancelCause.FILL_OR_KILL);
             return;
         }
-        final Placement placement = book.match(order, order.price);
+        final Placement placement = book.match(taker, order.price);
+        orders.release(taker);
         if (order.leaves == 0) {
             release(order);
         } else if (placement == Placement.SELF_TRADE) {
@@ -279,7 +282,7 @@ public final class PooledOrderBook implements OrderBook {
 
     private void rest(final PooledOrder order) {
         ids.add(order);
-        book.rest(order);
+        book.rest(orders.add(order), order.sideOrdinal, order.price);
         rested(order);
     }
 
@@ -295,12 +298,6 @@ public final class PooledOrderBook implements OrderBook {
 
     private void cancelled(final PooledOrder order, final CancelCause cause) {
         listener.cancelled(order.id, order.side(), order.price, order.leaves, cause);
-    }
-
-    private void onAuctionMatch(final PooledOrder bid, final PooledOrder ask, final long price, final long quantity) {
-        releaseIfFilled(bid);
-        releaseIfFilled(ask);
-        listener.auctionTraded(bid.id, ask.id, price, quantity, bid.leaves, ask.leaves);
     }
 
     private void releaseIfFilled(final PooledOrder order) {
@@ -322,21 +319,34 @@ public final class PooledOrderBook implements OrderBook {
     }
 
     /** Translates the matching core's callbacks into {@link OrderBookListener} events. */
-    private final class Matches implements MatchListener<PooledOrder> {
+    private final class Matches implements IndexedListener {
         @Override
-        public void onMatch(final PooledOrder maker, final PooledOrder taker, final long price, final long quantity) {
+        public void onMatch(final int makerIndex, final int takerIndex, final long price, final long quantity) {
+            final PooledOrder maker = orders.get(makerIndex);
+            final PooledOrder taker = orders.get(takerIndex);
             releaseIfFilled(maker);
             listener.traded(maker.id, taker.id, price, quantity, maker.leaves, taker.leaves);
         }
 
         @Override
-        public void onRefill(final PooledOrder maker) {
-            listener.refilled(maker.id, maker.visible());
+        public void onAuctionMatch(final int bidIndex, final int askIndex, final long price, final long quantity) {
+            final PooledOrder bid = orders.get(bidIndex);
+            final PooledOrder ask = orders.get(askIndex);
+            releaseIfFilled(bid);
+            releaseIfFilled(ask);
+            listener.auctionTraded(bid.id, ask.id, price, quantity, bid.leaves, ask.leaves);
+        }
+
+        @Override
+        public void onRefill(final int maker) {
+            listener.refilled(orders.get(maker).id, orders.visible(maker));
         }
 
         @Override
         public void onSelfTrade(
-                final PooledOrder maker, final PooledOrder taker, final long makerQuantity, final long takerQuantity) {
+                final int makerIndex, final int takerIndex, final long makerQuantity, final long takerQuantity) {
+            final PooledOrder maker = orders.get(makerIndex);
+            final PooledOrder taker = orders.get(takerIndex);
             if (takerQuantity == 0) {
                 unindexAndRelease(maker);
                 cancelled(maker, CancelCause.SELF_TRADE);

@@ -8,7 +8,7 @@
  *   <li>{@link io.unidatum.exchange.book.OrderBook} takes order ids, prices and quantities, and emits events to an
  *       {@link io.unidatum.exchange.book.OrderBookListener}. To replay an order flow on one thread, create a
  *       {@link io.unidatum.exchange.book.PooledOrderBook}.
- *   <li>{@link io.unidatum.exchange.book.MatchingBook} is for callers that keep their own order objects and id index.
+ *   <li>{@link io.unidatum.exchange.book.MatchingBook} simulates a match among the caller's order objects.
  *   <li>{@link io.unidatum.exchange.book.IndexedBook} is the core, to which the other two adapt. Its orders are records
  *       that the caller keeps and addresses by index. The exchange's state machine uses it.
  * </ul>

@@ -33,14 +33,15 @@ class GuardedOrdersTest {
             final Prevention prevention = inputs.draw("prevention", constantsOf(Prevention.class));
 
             final Positions listener = new Positions(positions);
-            final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
-            makers.forEach(maker -> book.rest(order(maker, BookSide.SELL)));
+            final IndexedBook book = listener.book;
+            makers.forEach(maker -> listener.rest(order(maker, BookSide.SELL)));
             final BookOrder order = order(taker, BookSide.BUY);
             order.prevention(prevention);
+            final int index = listener.orders.lend(order);
 
-            final long fillable = book.fillable(order, taker.price, taker.quantity);
-            final long some = book.fillable(order, taker.price, Math.min(3, taker.quantity));
-            book.match(order, taker.price);
+            final long fillable = book.fillable(index, taker.price, taker.quantity);
+            final long some = book.fillable(index, taker.price, Math.min(3, taker.quantity));
+            book.match(index, taker.price);
 
             assertThat(listener.traded)
                     .as(listener.events.toString())
@@ -65,17 +66,12 @@ class GuardedOrdersTest {
             final boolean atAnyPrice = inputs.draw("atAnyPrice", booleans());
 
             final Positions listener = new Positions(positions);
-            final MatchingBook<BookOrder> book = new MatchingBook<>(listener);
-            orders.forEach(order -> book.rest(order(order, order.side())));
+            final IndexedBook book = listener.book;
+            orders.forEach(order -> listener.rest(order(order, order.side())));
             final Auction auction = new Auction();
             auction.find(book, 0);
 
-            book.uncross(atAnyPrice ? 100 : auction.price(), (bid, ask, price, quantity) -> {
-                assertThat(bid.price()).isGreaterThanOrEqualTo(price);
-                assertThat(ask.price()).isLessThanOrEqualTo(price);
-                listener.trade(bid, quantity);
-                listener.trade(ask, quantity);
-            });
+            book.uncross(atAnyPrice ? 100 : auction.price());
 
             assertThat(book.isCrossed()).isFalse();
             if (!atAnyPrice && orders.stream().noneMatch(Maker::guarded)) {
@@ -88,31 +84,33 @@ class GuardedOrdersTest {
     /** A quadratic estimate would take 5 * 10^11 steps for every fill-or-kill order. */
     @Test
     void shouldEstimateQuicklyHoweverManyAreGuarded() {
-        final MatchingBook<BookOrder> book = new MatchingBook<>(new Positions(List.of(0L, 30L, 30L, 30L)));
+        final Positions listener = new Positions(List.of(0L, 30L, 30L, 30L));
         for (int i = 0; i < 1_000_000; i++) {
             final BookOrder maker = new BookOrder();
             maker.open(BookSide.SELL, 100, 1, 1);
             maker.guarded(true);
-            book.rest(maker);
+            listener.rest(maker);
         }
         final BookOrder taker = new BookOrder();
         taker.open(BookSide.BUY, 100, 1_000, 2);
+        final int index = listener.orders.lend(taker);
 
-        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> assertThat(book.fillable(taker, 100, 1_000))
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> assertThat(listener.book.fillable(index, 100, 1_000))
                 .isEqualTo(30));
     }
 
     @Test
     void shouldEstimateAgainAfterReleasingALargeWorkingSpace() {
-        final MatchingBook<BookOrder> book = new MatchingBook<>(new Positions(List.of(0L, 8_000L, 0L, 0L)));
+        final Positions listener = new Positions(List.of(0L, 8_000L, 0L, 0L));
         for (int i = 0; i < 3_000; i++) {
-            book.rest(order(new Maker(100, 3, 1, 1, true, BookSide.SELL), BookSide.SELL));
+            listener.rest(order(new Maker(100, 3, 1, 1, true, BookSide.SELL), BookSide.SELL));
         }
         final BookOrder taker = new BookOrder();
         taker.open(BookSide.BUY, 100, 9_000, 2);
+        final int index = listener.orders.lend(taker);
 
-        assertThat(book.fillable(taker, 100, 9_000)).isEqualTo(8_000);
-        assertThat(book.fillable(taker, 100, 7_000)).isEqualTo(7_000);
+        assertThat(listener.book.fillable(index, 100, 9_000)).isEqualTo(8_000);
+        assertThat(listener.book.fillable(index, 100, 7_000)).isEqualTo(7_000);
     }
 
     private static Generator<List<Maker>> makers() {
@@ -142,7 +140,9 @@ class GuardedOrdersTest {
     }
 
     /** Tracks each owner's position. All orders consume it, but only guarded ones must stop at zero. */
-    private static final class Positions implements MatchListener<BookOrder> {
+    private static final class Positions implements IndexedListener {
+        private final ObjectOrders<BookOrder> orders = new ObjectOrders<>();
+        private final IndexedBook book = new IndexedBook(orders, this, new BookPools());
         private final List<String> events = new ArrayList<>();
         private final long[] left = new long[2 * OWNERS];
         private long traded;
@@ -161,9 +161,21 @@ class GuardedOrdersTest {
         }
 
         @Override
-        public void onMatch(final BookOrder maker, final BookOrder taker, final long price, final long quantity) {
-            trade(maker, quantity);
-            events.add("traded " + quantity + " of " + maker.owner() + " @ " + price);
+        public void onMatch(final int maker, final int taker, final long price, final long quantity) {
+            trade(orders.get(maker), quantity);
+            events.add("traded " + quantity + " of " + orders.owner(maker) + " @ " + price);
+        }
+
+        @Override
+        public void onAuctionMatch(final int bid, final int ask, final long price, final long quantity) {
+            assertThat(orders.price(bid)).isGreaterThanOrEqualTo(price);
+            assertThat(orders.price(ask)).isLessThanOrEqualTo(price);
+            trade(orders.get(bid), quantity);
+            trade(orders.get(ask), quantity);
+        }
+
+        void rest(final BookOrder order) {
+            book.rest(orders.add(order), order.sideOrdinal, order.price);
         }
 
         void trade(final BookOrder order, final long quantity) {
@@ -173,12 +185,18 @@ class GuardedOrdersTest {
         }
 
         @Override
-        public long allowed(final BookOrder order) {
-            return Math.max(0, left[slot(order)]);
+        public long allowed(final int order) {
+            return Math.max(0, left[slot(orders.get(order))]);
         }
 
         @Override
-        public void onGuarded(final BookOrder order, final long quantity) {
+        public long positionKey(final int order) {
+            return orders.owner(order);
+        }
+
+        @Override
+        public void onGuarded(final int index, final long quantity) {
+            final BookOrder order = orders.get(index);
             assertThat(quantity).isPositive();
             assertThat(order.isResting()).isEqualTo(left[slot(order)] > 0);
             events.add("cut " + quantity + " of " + order.owner());
