@@ -15,63 +15,20 @@ import io.unidatum.exchange.engine.state.requests.RequestWheel;
 import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
-import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RequestStateDecoder;
-import org.agrona.DirectBuffer;
 
-/** Restores accounts, balances, open orders and remembered requests. */
+/** Restores accounts, balances and remembered requests, and checks them against the open orders. */
 final class AccountSnapshotReader {
-    private final AccountStateDecoder account = new AccountStateDecoder();
-    private final BalanceStateDecoder balance = new BalanceStateDecoder();
-    private final RequestStateDecoder request = new RequestStateDecoder();
     private final Outcome outcome = new Outcome();
     private final long[] held = new long[EngineLimits.MAX_ASSETS];
     private final ExchangeState state;
     private final OrderSnapshotReader orders;
     private final RiskRules rules;
 
-    AccountSnapshotReader(final ExchangeState state) {
+    AccountSnapshotReader(final ExchangeState state, final OrderSnapshotReader orders) {
         this.state = state;
-        orders = new OrderSnapshotReader(state);
+        this.orders = orders;
         rules = new RiskRules(state);
-    }
-
-    /** Returns a message's minimum (schema version 0) block length, or 0 if this reader does not handle it. */
-    int blockLength(final int templateId) {
-        return switch (templateId) {
-            case AccountStateDecoder.TEMPLATE_ID -> AccountStateDecoder.maxOrderQuantityEncodingOffset();
-            case BalanceStateDecoder.TEMPLATE_ID -> BalanceStateDecoder.BLOCK_LENGTH;
-            case OrderStateDecoder.TEMPLATE_ID -> OrderStateDecoder.placeEncodingOffset();
-            case RequestStateDecoder.TEMPLATE_ID -> RequestStateDecoder.reserveFirmEncodingOffset();
-            case FirmTimerStateDecoder.TEMPLATE_ID -> FirmTimerStateDecoder.BLOCK_LENGTH;
-            default -> 0;
-        };
-    }
-
-    void read(
-            final int templateId,
-            final DirectBuffer buffer,
-            final int block,
-            final int blockLength,
-            final int version) {
-        switch (templateId) {
-            case AccountStateDecoder.TEMPLATE_ID -> {
-                account.wrap(buffer, block, blockLength, version);
-                readAccount();
-            }
-            case BalanceStateDecoder.TEMPLATE_ID -> {
-                balance.wrap(buffer, block, blockLength, version);
-                readBalance();
-            }
-            case OrderStateDecoder.TEMPLATE_ID -> orders.read(buffer, block, blockLength, version);
-            case RequestStateDecoder.TEMPLATE_ID -> {
-                request.wrap(buffer, block, blockLength, version);
-                readRequest();
-            }
-            case FirmTimerStateDecoder.TEMPLATE_ID ->
-                readFirmTimer(new FirmTimerStateDecoder().wrap(buffer, block, blockLength, version));
-            default -> check(false, "a message has the unknown template id " + templateId);
-        }
     }
 
     /** Sorts each account's orders, and checks that held balances equal the holds of open orders and withdrawals. */
@@ -91,7 +48,7 @@ final class AccountSnapshotReader {
         }
     }
 
-    private void readAccount() {
+    void readAccount(final AccountStateDecoder account) {
         final int restored = obtain(account.account());
         if (account.actingVersion() >= AccountStateDecoder.masterAccountSinceVersion()
                 && account.masterAccount() != 0) {
@@ -108,7 +65,7 @@ final class AccountSnapshotReader {
         state.accounts.maxOrdersPerSecond(restored, (int) account.maxOrdersPerSecond());
         state.accounts.rateWindow(restored, account.rateWindowStart(), (int) account.rateWindowCount());
         if (account.actingVersion() > 0) {
-            readVersion1(restored);
+            readVersion1(account, restored);
         }
     }
 
@@ -118,7 +75,7 @@ final class AccountSnapshotReader {
         return known == NO_ACCOUNT ? state.accounts.create(id) : known;
     }
 
-    private void readVersion1(final int restored) {
+    private void readVersion1(final AccountStateDecoder account, final int restored) {
         rules.set(
                 restored,
                 null,
@@ -129,14 +86,14 @@ final class AccountSnapshotReader {
         }
     }
 
-    private void readFirmTimer(final FirmTimerStateDecoder timer) {
+    void readFirmTimer(final FirmTimerStateDecoder timer) {
         final int master = state.accounts.get(timer.account());
         check(master != NO_ACCOUNT, "a dead-man timer belongs to an unknown account");
         state.deadManTimers.start(
                 master, state.deadManTimers.timeoutNs(master), true, state.deadManTimers.deadline(master));
     }
 
-    private void readBalance() {
+    void readBalance(final BalanceStateDecoder balance) {
         final int owner = state.accounts.get(balance.account());
         final Asset asset = state.assets.get(balance.assetId());
         check(owner != NO_ACCOUNT && asset != null, "a balance refers to an unknown account or asset");
@@ -145,7 +102,7 @@ final class AccountSnapshotReader {
         asset.addToSupply(balance.available() + balance.held());
     }
 
-    private void readRequest() {
+    void readRequest(final RequestStateDecoder request) {
         // Version 1 kept requests until the end of the second. Skip those that have already expired.
         if (RequestWheel.tick(request.validUntil()) < RequestWheel.tick(state.time())) {
             return;

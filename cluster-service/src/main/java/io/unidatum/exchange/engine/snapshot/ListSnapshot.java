@@ -9,11 +9,9 @@ import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateEncoder;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.DirectBuffer;
 
 /** Writes and restores the list membership of open orders. */
 final class ListSnapshot {
-    private final ListedOrderStateDecoder decoder = new ListedOrderStateDecoder();
     private final ExchangeState state;
 
     ListSnapshot(final ExchangeState state) {
@@ -52,16 +50,16 @@ final class ListSnapshot {
                         : ListedOrderStateEncoder.BLOCK_LENGTH);
     }
 
-    void read(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
-        decoder.wrap(buffer, block, blockLength, version);
+    void read(final ListedOrderStateDecoder decoder) {
         final int order = state.openOrders.get(decoder.orderId());
         SnapshotReader.check(order != NO_ORDER, "a list has an unknown order");
-        final ClientOrderId clientListId =
-                new ClientOrderId().read(buffer, block + ListedOrderStateDecoder.clientListIdEncodingOffset());
+        final ClientOrderId clientListId = new ClientOrderId()
+                .read(decoder.buffer(), decoder.offset() + ListedOrderStateDecoder.clientListIdEncodingOffset());
         state.lists.enlist(order, decoder.listType(), decoder.listSize(), clientListId);
         state.lists.listId(order, decoder.listId());
         state.lists.exemptKey(
-                order, version < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey());
+                order,
+                decoder.actingVersion() < ListedOrderStateDecoder.exemptKeySinceVersion() ? 0 : decoder.exemptKey());
         state.lists.promisedLots(order, state.orders.instrument(order).lots(decoder.promisedQuantity()));
 
         // An open entry is always linked to its exit, because the command that unlinks it also cancels it.

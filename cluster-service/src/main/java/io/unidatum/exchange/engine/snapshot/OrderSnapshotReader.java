@@ -19,11 +19,9 @@ import io.unidatum.exchange.sbe.common.OrderPlace;
 import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
-import org.agrona.DirectBuffer;
 
 /** Restores open orders to their places in the order book or the trigger book. */
 final class OrderSnapshotReader {
-    private final OrderStateDecoder decoder = new OrderStateDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final long[] held = new long[EngineLimits.MAX_ASSETS];
     private final ExchangeState state;
@@ -45,8 +43,7 @@ final class OrderSnapshotReader {
         return openLegs == 0;
     }
 
-    void read(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
-        decoder.wrap(buffer, block, blockLength, version);
+    void read(final OrderStateDecoder decoder) {
         final int owner = state.accounts.get(decoder.account());
         final Instrument instrument = state.instruments.get(decoder.instrumentId());
         check(owner != NO_ACCOUNT && instrument != null, "an order refers to an unknown account or instrument");
@@ -59,7 +56,7 @@ final class OrderSnapshotReader {
                 instrument.lots(decoder.leaves()));
         check(orders.price(order) > 0 && orders.leaves(order) > 0, "an order has no price or quantity");
         clientOrderId
-                .read(buffer, block + OrderStateDecoder.clientOrderIdEncodingOffset())
+                .read(decoder.buffer(), decoder.offset() + OrderStateDecoder.clientOrderIdEncodingOffset())
                 .hashFor(state.hashing, decoder.account());
         orders.identify(order, decoder.orderId(), clientOrderId, decoder.acceptedTime());
         orders.rates(order, decoder.makerRate(), decoder.takerRate());
@@ -71,11 +68,11 @@ final class OrderSnapshotReader {
                 decoder.takerNotional(),
                 decoder.fee());
         OrderPlace place = OrderPlace.BOOK;
-        if (version > 0) {
-            readTerms(order);
+        if (decoder.actingVersion() > 0) {
+            readTerms(decoder, order);
             place = decoder.place();
         }
-        put(order, place);
+        put(decoder, order, place);
         state.openOrders.restore(order);
         if (state.terms.expireTime(order) != 0) {
             state.deadlines.addExpiry(instrument, order);
@@ -83,7 +80,7 @@ final class OrderSnapshotReader {
         held[state.orders.heldAsset(order).slot] += state.orders.hold(order);
     }
 
-    private void readTerms(final int order) {
+    private void readTerms(final OrderStateDecoder decoder, final int order) {
         final Instrument instrument = state.orders.instrument(order);
         final long display = instrument.lots(decoder.displayQuantity());
         final int flags = decoder.flags().getRaw();
@@ -106,17 +103,17 @@ final class OrderSnapshotReader {
         state.extras.connectionId(order, decoder.connectionId());
 
         if (decoder.linkedOrderId() != 0) {
-            link(order);
+            link(order, decoder.linkedOrderId());
         }
     }
 
-    private long publicId() {
+    private static long publicId(final OrderStateDecoder decoder) {
         return decoder.publicId() == OrderStateDecoder.publicIdNullValue() ? 0 : decoder.publicId();
     }
 
     /** Links an OCO pair when the second of its legs is read. */
-    private void link(final int order) {
-        final int other = state.openOrders.get(decoder.linkedOrderId());
+    private void link(final int order, final long linkedOrderId) {
+        final int other = state.openOrders.get(linkedOrderId);
         if (other == NO_ORDER) {
             openLegs++;
             return;
@@ -126,12 +123,12 @@ final class OrderSnapshotReader {
         state.terms.link(order, other);
     }
 
-    private void put(final int order, final OrderPlace place) {
+    private void put(final OrderStateDecoder decoder, final int order, final OrderPlace place) {
         final Instrument instrument = state.orders.instrument(order);
         final boolean trails = state.orders.type(order) == OrderType.TRAILING_STOP;
         switch (place) {
             case BOOK -> {
-                instrument.restore(order, publicId());
+                instrument.restore(order, publicId(decoder));
                 check(
                         !OrderRules.acceptsTriggeredOrders(instrument) || !instrument.book.isCrossed(),
                         "a book is crossed");

@@ -12,12 +12,9 @@ import io.unidatum.exchange.engine.state.trading.Instrument;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.OpenConnectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.PositionStateDecoder;
-import org.agrona.DirectBuffer;
 
 /** Restores positions with their limits, and connections. */
 final class ProtectionSnapshotReader {
-    private final PositionStateDecoder position = new PositionStateDecoder();
-    private final OpenConnectionStateDecoder connection = new OpenConnectionStateDecoder();
     private final ExchangeState state;
     private final RiskRules rules;
 
@@ -26,31 +23,7 @@ final class ProtectionSnapshotReader {
         this.rules = new RiskRules(state);
     }
 
-    /** Returns a message's minimum block length, or 0 if this reader does not handle it. */
-    int blockLength(final int templateId) {
-        return switch (templateId) {
-            case PositionStateDecoder.TEMPLATE_ID -> PositionStateDecoder.BLOCK_LENGTH;
-            case OpenConnectionStateDecoder.TEMPLATE_ID -> OpenConnectionStateDecoder.BLOCK_LENGTH;
-            default -> 0;
-        };
-    }
-
-    void read(
-            final int templateId,
-            final DirectBuffer buffer,
-            final int block,
-            final int blockLength,
-            final int version) {
-        if (templateId == PositionStateDecoder.TEMPLATE_ID) {
-            position.wrap(buffer, block, blockLength, version);
-            readPosition();
-        } else {
-            connection.wrap(buffer, block, blockLength, version);
-            readConnection();
-        }
-    }
-
-    private void readPosition() {
+    void readPosition(final PositionStateDecoder position) {
         final int account = state.accounts.get(position.account());
         final Instrument instrument = state.instruments.get(position.instrumentId());
         check(account != NO_ACCOUNT && instrument != null, "a position refers to an unknown account or instrument");
@@ -65,7 +38,7 @@ final class ProtectionSnapshotReader {
         }
     }
 
-    private void readConnection() {
+    void readConnection(final OpenConnectionStateDecoder connection) {
         final int account = state.accounts.get(connection.account());
         check(account != NO_ACCOUNT, "a connection belongs to an unknown account");
         final WatchedConnection restored =

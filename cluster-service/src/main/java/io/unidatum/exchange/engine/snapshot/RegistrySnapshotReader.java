@@ -24,16 +24,10 @@ import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.PrincipalStateDecoder;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Restores fee tiers, assets, instruments, principals and API keys. */
 final class RegistrySnapshotReader {
-    private final FeeTierStateDecoder feeTier = new FeeTierStateDecoder();
-    private final AssetStateDecoder asset = new AssetStateDecoder();
-    private final InstrumentStateDecoder instrument = new InstrumentStateDecoder();
-    private final PrincipalStateDecoder principal = new PrincipalStateDecoder();
-    private final ApiKeyStateDecoder apiKey = new ApiKeyStateDecoder();
     private final ExchangeState state;
     private final TradeSettlement settlement;
 
@@ -42,62 +36,36 @@ final class RegistrySnapshotReader {
         this.settlement = settlement;
     }
 
-    /** Returns a message's minimum (schema version 0) block length, or 0 if this reader does not handle it. */
-    int blockLength(final int templateId) {
-        return switch (templateId) {
-            case FeeTierStateDecoder.TEMPLATE_ID -> FeeTierStateDecoder.BLOCK_LENGTH;
-            case AssetStateDecoder.TEMPLATE_ID -> AssetStateDecoder.displayNameEncodingOffset();
-            case InstrumentStateDecoder.TEMPLATE_ID -> InstrumentStateDecoder.statusUntilEncodingOffset();
-            case PrincipalStateDecoder.TEMPLATE_ID -> PrincipalStateDecoder.BLOCK_LENGTH;
-            case ApiKeyStateDecoder.TEMPLATE_ID -> ApiKeyStateDecoder.expireTimeEncodingOffset();
-            default -> 0;
-        };
+    void readFeeTier(final FeeTierStateDecoder feeTier) {
+        SnapshotReader.check(feeTier.feeTier() < FeeSchedule.NONE, "a fee tier is out of range");
+        state.fees.set(feeTier.feeTier(), new FeeSchedule.Rates(feeTier.makerRate(), feeTier.takerRate()));
     }
 
-    void read(
-            final int templateId,
-            final DirectBuffer buffer,
-            final int block,
-            final int blockLength,
-            final int version) {
-        switch (templateId) {
-            case FeeTierStateDecoder.TEMPLATE_ID -> {
-                feeTier.wrap(buffer, block, blockLength, version);
-                SnapshotReader.check(feeTier.feeTier() < FeeSchedule.NONE, "a fee tier is out of range");
-                state.fees.set(feeTier.feeTier(), new FeeSchedule.Rates(feeTier.makerRate(), feeTier.takerRate()));
-            }
-            case AssetStateDecoder.TEMPLATE_ID -> {
-                asset.wrap(buffer, block, blockLength, version);
-                final Asset restored = state.assets.create(
-                        asset.assetId(), Ascii.word(buffer, block + AssetStateDecoder.nameEncodingOffset()));
-                if (blockLength >= AssetStateDecoder.BLOCK_LENGTH) {
-                    restored.description(new AssetDescription(asset.displayName(), asset.scale(), asset.decimals()));
-                    SnapshotReader.check(
-                            restored.description().check() == RejectReason.NONE, "an asset's units are invalid");
-                }
-            }
-            case InstrumentStateDecoder.TEMPLATE_ID -> {
-                instrument.wrap(buffer, block, blockLength, version);
-                readInstrument(buffer, block, blockLength, version);
-            }
-            case PrincipalStateDecoder.TEMPLATE_ID -> {
-                principal.wrap(buffer, block, blockLength, version);
-                state.principals.set(
-                        Keys.read(principal.publicKey()), principal.role(), principal.enabled() == BooleanType.TRUE);
-            }
-            default -> {
-                apiKey.wrap(buffer, block, blockLength, version);
-                readApiKey(blockLength);
-            }
+    void readAsset(final AssetStateDecoder asset) {
+        final Asset restored = state.assets.create(
+                asset.assetId(), Ascii.word(asset.buffer(), asset.offset() + AssetStateDecoder.nameEncodingOffset()));
+        if (asset.encodedLength() >= AssetStateDecoder.BLOCK_LENGTH) {
+            restored.description(new AssetDescription(asset.displayName(), asset.scale(), asset.decimals()));
+            SnapshotReader.check(restored.description().check() == RejectReason.NONE, "an asset's units are invalid");
         }
     }
 
-    private void readInstrument(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
+    void readPrincipal(final PrincipalStateDecoder principal) {
+        state.principals.set(
+                Keys.read(principal.publicKey()), principal.role(), principal.enabled() == BooleanType.TRUE);
+    }
+
+    void readInstrument(final InstrumentStateDecoder instrument) {
+        final int blockLength = instrument.encodedLength();
         final Asset base = state.assets.get(instrument.baseAsset());
         final Asset quote = state.assets.get(instrument.quoteAsset());
         SnapshotReader.check(base != null && quote != null, "an instrument refers to an unknown asset");
         final UnsafeBuffer symbol = new UnsafeBuffer(new byte[InstrumentStateDecoder.symbolLength()]);
-        symbol.putBytes(0, buffer, block + InstrumentStateDecoder.symbolEncodingOffset(), symbol.capacity());
+        symbol.putBytes(
+                0,
+                instrument.buffer(),
+                instrument.offset() + InstrumentStateDecoder.symbolEncodingOffset(),
+                symbol.capacity());
         final Instrument restored = state.instruments.create(
                 new InstrumentTerms(
                         instrument.instrumentId(),
@@ -115,15 +83,15 @@ final class RegistrySnapshotReader {
                 blockLength >= InstrumentStateDecoder.minNotionalEncodingOffset()
                         ? known(instrument.ownStatus())
                         : restored.publishedStatus());
-        if (version > 0) {
+        if (instrument.actingVersion() > 0) {
             SnapshotReader.check(
                     blockLength >= InstrumentStateDecoder.ownStatusEncodingOffset(),
                     "an instrument's message is cut short");
-            readRules(restored);
+            readRules(instrument, restored);
         }
         if (blockLength >= InstrumentStateDecoder.referencePriceEncodingOffset()) {
             restored.minNotional(instrument.minNotional());
-            readLifecycle(restored.lifecycle);
+            readLifecycle(instrument, restored.lifecycle);
         }
         if (blockLength >= InstrumentStateDecoder.BLOCK_LENGTH) {
             restored.referencePrice(instrument.referencePrice());
@@ -131,7 +99,7 @@ final class RegistrySnapshotReader {
         restored.restoreHistory(instrument.instrumentSequence(), instrument.lastPrice());
     }
 
-    private void readLifecycle(final Lifecycle lifecycle) {
+    private void readLifecycle(final InstrumentStateDecoder instrument, final Lifecycle lifecycle) {
         final ListingState listing = instrument.listing();
         SnapshotReader.check(
                 listing != ListingState.SBE_UNKNOWN && listing != ListingState.NULL_VAL,
@@ -152,7 +120,7 @@ final class RegistrySnapshotReader {
         return status;
     }
 
-    private void readRules(final Instrument restored) {
+    private void readRules(final InstrumentStateDecoder instrument, final Instrument restored) {
         restored.rules(
                 restored.maxOrderQuantity(),
                 restored.protectionBand(),
@@ -164,7 +132,8 @@ final class RegistrySnapshotReader {
         }
     }
 
-    private void readApiKey(final int blockLength) {
+    void readApiKey(final ApiKeyStateDecoder apiKey) {
+        final int blockLength = apiKey.encodedLength();
         final boolean hasTerms = blockLength >= ApiKeyStateDecoder.ownerEncodingOffset();
         final boolean hasOwner = blockLength >= ApiKeyStateDecoder.BLOCK_LENGTH && apiKey.owner() != KeyOwner.NULL_VAL;
         final int owner = state.accounts.get(apiKey.account());

@@ -8,15 +8,32 @@ import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.SnapshotOrder;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
+import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.DepositStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FeeTierStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmVolumeStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.InstrumentStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.JournalCheckpointStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.JournalSpaceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ListedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerFillStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MakerProtectionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.MarketFeesStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.OpenConnectionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.OpenWithdrawalStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.PositionStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.PrincipalStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.PurgeStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.RequestStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.RetentionStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderOutcomeStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SenderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SnapshotEndDecoder;
@@ -24,26 +41,29 @@ import io.unidatum.exchange.sbe.snapshot.SnapshotHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.VolumeDayStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.VolumeTierStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.WithdrawalCounterStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.WithdrawalDayStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.WithdrawalRulesStateDecoder;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Restores a snapshot into a fresh state, message by message, and checks it: order, references, count and checksum. */
 public final class SnapshotReader {
+    /** How one type of message is restored. */
+    private record Route<D extends MessageDecoderFlyweight>(D decoder, int minimumBlockLength, Consumer<D> reader) {
+        void read(final DirectBuffer buffer, final int block, final MessageHeaderDecoder header) {
+            decoder.wrap(buffer, block, header.blockLength(), header.version());
+            reader.accept(decoder);
+        }
+    }
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final SnapshotHeaderDecoder snapshotHeader = new SnapshotHeaderDecoder();
-    private final DepositStateDecoder deposit = new DepositStateDecoder();
-    private final SnapshotEndDecoder end = new SnapshotEndDecoder();
+    private final Int2ObjectHashMap<Route<?>> routes = new Int2ObjectHashMap<>();
     private final ExchangeState state;
     private final JournalFramer framer;
-    private final RegistrySnapshotReader registries;
     private final AccountSnapshotReader accounts;
-    private final ProtectionSnapshotReader protections;
-    private final WithdrawalSnapshotReader withdrawals;
-    private final RetentionSnapshotReader retention;
-    private final SpendingSnapshot spending;
-    private final ListSnapshot lists;
-    private final FeeSnapshot fees;
-    private final MakerSnapshot makers;
-    private final SenderSnapshot senders;
 
     private int lastPlace;
     private long count;
@@ -53,16 +73,63 @@ public final class SnapshotReader {
     public SnapshotReader(final ExchangeState state, final JournalFramer framer, final TradeSettlement settlement) {
         this.state = state;
         this.framer = framer;
-        registries = new RegistrySnapshotReader(state, settlement);
-        accounts = new AccountSnapshotReader(state);
-        protections = new ProtectionSnapshotReader(state);
-        withdrawals = new WithdrawalSnapshotReader(state);
-        retention = new RetentionSnapshotReader(state);
-        spending = new SpendingSnapshot(state);
-        lists = new ListSnapshot(state);
-        fees = new FeeSnapshot(state);
-        makers = new MakerSnapshot(state);
-        senders = new SenderSnapshot(state);
+        final RegistrySnapshotReader registries = new RegistrySnapshotReader(state, settlement);
+        final OrderSnapshotReader orders = new OrderSnapshotReader(state);
+        accounts = new AccountSnapshotReader(state, orders);
+        final ProtectionSnapshotReader protections = new ProtectionSnapshotReader(state);
+        final WithdrawalSnapshotReader withdrawals = new WithdrawalSnapshotReader(state);
+        final RetentionSnapshotReader retention = new RetentionSnapshotReader(state);
+        final SpendingSnapshot spending = new SpendingSnapshot(state);
+        final ListSnapshot lists = new ListSnapshot(state);
+        final FeeSnapshot fees = new FeeSnapshot(state);
+        final MakerSnapshot makers = new MakerSnapshot(state);
+        final SenderSnapshot senders = new SenderSnapshot(state);
+
+        add(new SnapshotHeaderDecoder(), this::readHeader);
+        add(new CapacityStateDecoder(), each -> CapacitySnapshot.read(each, state));
+        add(new FeeTierStateDecoder(), registries::readFeeTier);
+        add(new AssetStateDecoder(), AssetStateDecoder.displayNameEncodingOffset(), registries::readAsset);
+        add(
+                new InstrumentStateDecoder(),
+                InstrumentStateDecoder.statusUntilEncodingOffset(),
+                registries::readInstrument);
+        add(new PrincipalStateDecoder(), registries::readPrincipal);
+        add(new AccountStateDecoder(), AccountStateDecoder.maxOrderQuantityEncodingOffset(), accounts::readAccount);
+        add(new ApiKeyStateDecoder(), ApiKeyStateDecoder.expireTimeEncodingOffset(), registries::readApiKey);
+        add(new BalanceStateDecoder(), accounts::readBalance);
+        add(new OrderStateDecoder(), OrderStateDecoder.placeEncodingOffset(), orders::read);
+        add(
+                new DepositStateDecoder(),
+                DepositStateDecoder.sequenceEncodingOffset(),
+                each -> CapacitySnapshot.read(each, state));
+        add(new RequestStateDecoder(), RequestStateDecoder.reserveFirmEncodingOffset(), accounts::readRequest);
+        add(new PositionStateDecoder(), protections::readPosition);
+        add(new OpenConnectionStateDecoder(), protections::readConnection);
+        add(new WithdrawalRulesStateDecoder(), withdrawals::readRules);
+        add(new WithdrawalCounterStateDecoder(), withdrawals::readCounter);
+        add(
+                new OpenWithdrawalStateDecoder(),
+                OpenWithdrawalStateDecoder.beneficiaryEncodingOffset(),
+                withdrawals::readOpen);
+        add(new WithdrawalDayStateDecoder(), withdrawals::readDay);
+        add(new RetentionStateDecoder(), retention::readRetention);
+        add(new ConsumerStateDecoder(), retention::readConsumer);
+        add(new JournalCheckpointStateDecoder(), retention::readCheckpoint);
+        add(new JournalSpaceStateDecoder(), retention::readSpace);
+        add(new SpendingLimitStateDecoder(), spending::readLimit);
+        add(new ChargedOrderStateDecoder(), spending::readOrder);
+        add(new ListedOrderStateDecoder(), ListedOrderStateDecoder.exemptKeyEncodingOffset(), lists::read);
+        add(new VolumeTierStateDecoder(), fees::read);
+        add(new MarketFeesStateDecoder(), fees::read);
+        add(new FirmVolumeStateDecoder(), fees::read);
+        add(new VolumeDayStateDecoder(), fees::read);
+        add(new MakerProtectionStateDecoder(), makers::read);
+        add(new MakerFillStateDecoder(), makers::read);
+        add(new FirmTimerStateDecoder(), accounts::readFirmTimer);
+        add(new SenderStateDecoder(), senders::read);
+        add(new SenderOutcomeStateDecoder(), senders::read);
+        add(new PurgeStateDecoder(), each -> PurgeSnapshot.read(each, state));
+        add(new SnapshotEndDecoder(), this::readEnd);
     }
 
     public boolean isComplete() {
@@ -77,19 +144,23 @@ public final class SnapshotReader {
         check(length >= MessageHeaderDecoder.ENCODED_LENGTH, "a message is cut short");
         header.wrap(buffer, offset);
         final int templateId = header.templateId();
+        final Route<?> route = routes.get(templateId);
         check(header.schemaId() == SnapshotHeaderDecoder.SCHEMA_ID, "a message has another schema");
         check(
                 header.blockLength() == length - MessageHeaderDecoder.ENCODED_LENGTH
-                        && header.blockLength() >= minimumBlockLength(templateId),
+                        && (route == null || header.blockLength() >= route.minimumBlockLength()),
                 "a message has the wrong length");
         check(!complete, "a message follows its end");
         check(count == 0 == (templateId == SnapshotHeaderDecoder.TEMPLATE_ID), "its header is not the first message");
         final int place = SnapshotOrder.place(templateId);
         check(place >= lastPlace, "its messages are out of order");
         lastPlace = place;
+        if (route == null) {
+            throw damaged("a message has the unknown template id " + templateId);
+        }
 
         try {
-            read(templateId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
+            route.read(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header);
         } catch (final ArithmeticException | IndexOutOfBoundsException e) {
             throw new IllegalStateException("the snapshot is damaged: a value is out of range", e);
         }
@@ -97,87 +168,17 @@ public final class SnapshotReader {
         count++;
     }
 
-    private int minimumBlockLength(final int templateId) {
-        return switch (templateId) {
-            case SnapshotHeaderDecoder.TEMPLATE_ID -> SnapshotHeaderDecoder.BLOCK_LENGTH;
-            case DepositStateDecoder.TEMPLATE_ID -> DepositStateDecoder.sequenceEncodingOffset();
-            case CapacityStateDecoder.TEMPLATE_ID -> CapacityStateDecoder.BLOCK_LENGTH;
-            case SpendingLimitStateDecoder.TEMPLATE_ID -> SpendingLimitStateDecoder.BLOCK_LENGTH;
-            case ChargedOrderStateDecoder.TEMPLATE_ID -> ChargedOrderStateDecoder.BLOCK_LENGTH;
-            case ListedOrderStateDecoder.TEMPLATE_ID -> ListedOrderStateDecoder.exemptKeyEncodingOffset();
-            case VolumeTierStateDecoder.TEMPLATE_ID -> VolumeTierStateDecoder.BLOCK_LENGTH;
-            case MarketFeesStateDecoder.TEMPLATE_ID -> MarketFeesStateDecoder.BLOCK_LENGTH;
-            case FirmVolumeStateDecoder.TEMPLATE_ID -> FirmVolumeStateDecoder.BLOCK_LENGTH;
-            case VolumeDayStateDecoder.TEMPLATE_ID -> VolumeDayStateDecoder.BLOCK_LENGTH;
-            case MakerProtectionStateDecoder.TEMPLATE_ID -> MakerProtectionStateDecoder.BLOCK_LENGTH;
-            case MakerFillStateDecoder.TEMPLATE_ID -> MakerFillStateDecoder.BLOCK_LENGTH;
-            case SenderStateDecoder.TEMPLATE_ID -> SenderStateDecoder.BLOCK_LENGTH;
-            case SenderOutcomeStateDecoder.TEMPLATE_ID -> SenderOutcomeStateDecoder.BLOCK_LENGTH;
-            case PurgeStateDecoder.TEMPLATE_ID -> PurgeStateDecoder.BLOCK_LENGTH;
-            case SnapshotEndDecoder.TEMPLATE_ID -> SnapshotEndDecoder.BLOCK_LENGTH;
-            default ->
-                Math.max(
-                        Math.max(registries.blockLength(templateId), accounts.blockLength(templateId)),
-                        Math.max(
-                                Math.max(protections.blockLength(templateId), withdrawals.blockLength(templateId)),
-                                retention.blockLength(templateId)));
-        };
+    private <D extends MessageDecoderFlyweight> void add(final D decoder, final Consumer<D> reader) {
+        add(decoder, decoder.sbeBlockLength(), reader);
     }
 
-    private void read(final int templateId, final DirectBuffer buffer, final int block) {
-        final int blockLength = header.blockLength();
-        final int version = header.version();
-        switch (templateId) {
-            case SnapshotHeaderDecoder.TEMPLATE_ID -> {
-                snapshotHeader.wrap(buffer, block, blockLength, version);
-                readHeader(buffer);
-            }
-            case DepositStateDecoder.TEMPLATE_ID ->
-                CapacitySnapshot.read(deposit.wrap(buffer, block, blockLength, version), state);
-            case CapacityStateDecoder.TEMPLATE_ID ->
-                CapacitySnapshot.read(new CapacityStateDecoder().wrap(buffer, block, blockLength, version), state);
-            case SpendingLimitStateDecoder.TEMPLATE_ID -> spending.readLimit(buffer, block, blockLength, version);
-            case ChargedOrderStateDecoder.TEMPLATE_ID -> spending.readOrder(buffer, block, blockLength, version);
-            case ListedOrderStateDecoder.TEMPLATE_ID -> lists.read(buffer, block, blockLength, version);
-            case VolumeTierStateDecoder.TEMPLATE_ID ->
-                fees.read(new VolumeTierStateDecoder().wrap(buffer, block, blockLength, version));
-            case MarketFeesStateDecoder.TEMPLATE_ID ->
-                fees.read(new MarketFeesStateDecoder().wrap(buffer, block, blockLength, version));
-            case FirmVolumeStateDecoder.TEMPLATE_ID ->
-                fees.read(new FirmVolumeStateDecoder().wrap(buffer, block, blockLength, version));
-            case VolumeDayStateDecoder.TEMPLATE_ID ->
-                fees.read(new VolumeDayStateDecoder().wrap(buffer, block, blockLength, version));
-            case MakerProtectionStateDecoder.TEMPLATE_ID ->
-                makers.read(new MakerProtectionStateDecoder().wrap(buffer, block, blockLength, version));
-            case MakerFillStateDecoder.TEMPLATE_ID ->
-                makers.read(new MakerFillStateDecoder().wrap(buffer, block, blockLength, version));
-            case SenderStateDecoder.TEMPLATE_ID ->
-                senders.read(new SenderStateDecoder().wrap(buffer, block, blockLength, version));
-            case SenderOutcomeStateDecoder.TEMPLATE_ID ->
-                senders.read(new SenderOutcomeStateDecoder().wrap(buffer, block, blockLength, version));
-            case PurgeStateDecoder.TEMPLATE_ID ->
-                PurgeSnapshot.read(new PurgeStateDecoder().wrap(buffer, block, blockLength, version), state);
-            case SnapshotEndDecoder.TEMPLATE_ID -> {
-                end.wrap(buffer, block, blockLength, version);
-                readEnd();
-            }
-            default -> {
-                if (registries.blockLength(templateId) > 0) {
-                    registries.read(templateId, buffer, block, blockLength, version);
-                } else if (protections.blockLength(templateId) > 0) {
-                    protections.read(templateId, buffer, block, blockLength, version);
-                } else if (withdrawals.blockLength(templateId) > 0) {
-                    withdrawals.read(templateId, buffer, block, blockLength, version);
-                } else if (retention.blockLength(templateId) > 0) {
-                    retention.read(templateId, buffer, block, blockLength, version);
-                } else {
-                    accounts.read(templateId, buffer, block, blockLength, version);
-                }
-            }
-        }
+    /** Registers a message that has grown. Its minimum block length lacks the fields that later versions added. */
+    private <D extends MessageDecoderFlyweight> void add(
+            final D decoder, final int minimumBlockLength, final Consumer<D> reader) {
+        routes.put(decoder.sbeTemplateId(), new Route<>(decoder, minimumBlockLength, reader));
     }
 
-    private void readHeader(final DirectBuffer buffer) {
+    private void readHeader(final SnapshotHeaderDecoder snapshotHeader) {
         check(
                 snapshotHeader.snapshotVersion() >= SnapshotWriter.FIRST_VERSION
                         && snapshotHeader.snapshotVersion() <= EncodingVersions.LAST_SNAPSHOT,
@@ -191,12 +192,13 @@ public final class SnapshotReader {
         state.time(snapshotHeader.time());
         state.nextOrderId(snapshotHeader.nextOrderId());
         state.nextTradeId(snapshotHeader.nextTradeId());
-        state.clusterName.read(buffer, snapshotHeader.offset() + SnapshotHeaderDecoder.clusterNameEncodingOffset());
+        state.clusterName.read(
+                snapshotHeader.buffer(), snapshotHeader.offset() + SnapshotHeaderDecoder.clusterNameEncodingOffset());
         state.requests.expire(state.time());
         framer.restore(snapshotHeader.lastSequence(), snapshotHeader.chainHash(), snapshotHeader.journalPosition());
     }
 
-    private void readEnd() {
+    private void readEnd(final SnapshotEndDecoder end) {
         check(end.messageCount() == count, "messages are missing: " + end.messageCount() + " written, " + count);
         check(end.checksum() == hash, "its checksum is wrong");
         accounts.finish();
@@ -206,7 +208,11 @@ public final class SnapshotReader {
 
     static void check(final boolean condition, final String message) {
         if (!condition) {
-            throw new IllegalStateException("the snapshot is damaged: " + message);
+            throw damaged(message);
         }
+    }
+
+    private static IllegalStateException damaged(final String message) {
+        return new IllegalStateException("the snapshot is damaged: " + message);
     }
 }

@@ -11,12 +11,9 @@ import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.SpendingLimitStateEncoder;
 import java.util.Arrays;
-import org.agrona.DirectBuffer;
 
 /** Writes and restores spending limits, and which orders count against them. */
 final class SpendingSnapshot {
-    private final SpendingLimitStateDecoder limit = new SpendingLimitStateDecoder();
-    private final ChargedOrderStateDecoder charged = new ChargedOrderStateDecoder();
     private final SpendingLimitStateEncoder limits = new SpendingLimitStateEncoder();
     private final ChargedOrderStateEncoder orders = new ChargedOrderStateEncoder();
     private final ExchangeState state;
@@ -61,8 +58,7 @@ final class SpendingSnapshot {
         output.emit(ChargedOrderStateEncoder.BLOCK_LENGTH);
     }
 
-    void readLimit(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
-        limit.wrap(buffer, block, blockLength, version);
+    void readLimit(final SpendingLimitStateDecoder limit) {
         final ApiKeys.ApiKey key = state.apiKeys.get(limit.apiKeyId());
         final Asset asset = state.assets.get(limit.assetId());
         SnapshotReader.check(key != null && asset != null, "a spending limit refers to an unknown key or asset");
@@ -71,8 +67,7 @@ final class SpendingSnapshot {
         spendingLimit.restore(limit.amount(), limit.period(), limit.spent(), limit.resetTime(), limit.reserved());
     }
 
-    void readOrder(final DirectBuffer buffer, final int block, final int blockLength, final int version) {
-        charged.wrap(buffer, block, blockLength, version);
+    void readOrder(final ChargedOrderStateDecoder charged) {
         final int order = state.openOrders.get(charged.orderId());
         SnapshotReader.check(order != NO_ORDER, "a spending limit is charged with an unknown order");
         final KeySpendingLimit known = state.spendingLimits.find(charged.apiKeyId(), state.orders.heldAsset(order));
