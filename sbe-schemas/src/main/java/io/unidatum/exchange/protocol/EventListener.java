@@ -44,189 +44,97 @@ import io.unidatum.exchange.sbe.event.WithdrawalCancelRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
-import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
- * Receives decoded journal events from an {@link EventReader}. Methods that are not overridden delegate to
- * {@link #onOther}. Decoders are valid only during the call.
+ * Receives decoded journal events from an {@link EventReader}. An event whose method is not overridden is
+ * ignored. Decoders are valid only during the call.
  */
 public interface EventListener {
-    /** Called for an event whose specific method is not overridden. */
-    default void onOther(final MessageDecoderFlyweight event) {}
+    default void onAccountChanged(final AccountChangedDecoder event) {}
 
-    default void onAccountChanged(final AccountChangedDecoder event) {
-        onOther(event);
-    }
+    default void onAccountLimitsChanged(final AccountLimitsChangedDecoder event) {}
 
-    default void onAccountLimitsChanged(final AccountLimitsChangedDecoder event) {
-        onOther(event);
-    }
+    default void onApiKeyChanged(final ApiKeyChangedDecoder event) {}
 
-    default void onApiKeyChanged(final ApiKeyChangedDecoder event) {
-        onOther(event);
-    }
+    default void onAssetChanged(final AssetChangedDecoder event) {}
 
-    default void onAssetChanged(final AssetChangedDecoder event) {
-        onOther(event);
-    }
+    default void onAssetCreated(final AssetCreatedDecoder event) {}
 
-    default void onAssetCreated(final AssetCreatedDecoder event) {
-        onOther(event);
-    }
+    default void onAuctionUncrossed(final AuctionUncrossedDecoder event) {}
 
-    default void onAuctionUncrossed(final AuctionUncrossedDecoder event) {
-        onOther(event);
-    }
+    default void onBalanceChanged(final BalanceChangedDecoder event) {}
 
-    default void onBalanceChanged(final BalanceChangedDecoder event) {
-        onOther(event);
-    }
+    default void onCapacityChanged(final CapacityChangedDecoder event) {}
 
-    default void onCapacityChanged(final CapacityChangedDecoder event) {
-        onOther(event);
-    }
+    default void onConnectionChanged(final ConnectionChangedDecoder event) {}
 
-    default void onConnectionChanged(final ConnectionChangedDecoder event) {
-        onOther(event);
-    }
+    default void onConsumerChanged(final ConsumerChangedDecoder event) {}
 
-    default void onConsumerChanged(final ConsumerChangedDecoder event) {
-        onOther(event);
-    }
+    default void onDeadManTimerSet(final DeadManTimerSetDecoder event) {}
 
-    default void onDeadManTimerSet(final DeadManTimerSetDecoder event) {
-        onOther(event);
-    }
+    default void onEncodingVersionChanged(final EncodingVersionChangedDecoder event) {}
 
-    default void onEncodingVersionChanged(final EncodingVersionChangedDecoder event) {
-        onOther(event);
-    }
+    default void onFeeTierChanged(final FeeTierChangedDecoder event) {}
 
-    default void onFeeTierChanged(final FeeTierChangedDecoder event) {
-        onOther(event);
-    }
+    default void onFeeTierEarned(final FeeTierEarnedDecoder event) {}
 
-    default void onFeeTierEarned(final FeeTierEarnedDecoder event) {
-        onOther(event);
-    }
+    default void onGenesisApplied(final GenesisAppliedDecoder event) {}
 
-    default void onGenesisApplied(final GenesisAppliedDecoder event) {
-        onOther(event);
-    }
+    default void onInstrumentCreated(final InstrumentCreatedDecoder event) {}
 
-    default void onInstrumentCreated(final InstrumentCreatedDecoder event) {
-        onOther(event);
-    }
+    default void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {}
 
-    default void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {
-        onOther(event);
-    }
+    default void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder event) {}
 
-    default void onInstrumentStatusChanged(final InstrumentStatusChangedDecoder event) {
-        onOther(event);
-    }
+    default void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {}
 
-    default void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
-        onOther(event);
-    }
+    default void onJournalAcknowledged(final JournalAcknowledgedDecoder event) {}
 
-    default void onJournalAcknowledged(final JournalAcknowledgedDecoder event) {
-        onOther(event);
-    }
+    default void onJournalSpaceChanged(final JournalSpaceChangedDecoder event) {}
 
-    default void onJournalSpaceChanged(final JournalSpaceChangedDecoder event) {
-        onOther(event);
-    }
+    default void onListingChanged(final ListingChangedDecoder event) {}
 
-    default void onListingChanged(final ListingChangedDecoder event) {
-        onOther(event);
-    }
+    default void onMakerProtectionChanged(final MakerProtectionChangedDecoder event) {}
 
-    default void onMakerProtectionChanged(final MakerProtectionChangedDecoder event) {
-        onOther(event);
-    }
+    default void onMarketFeesChanged(final MarketFeesChangedDecoder event) {}
 
-    default void onMarketFeesChanged(final MarketFeesChangedDecoder event) {
-        onOther(event);
-    }
+    default void onOrderAccepted(final OrderAcceptedDecoder event) {}
 
-    default void onOrderAccepted(final OrderAcceptedDecoder event) {
-        onOther(event);
-    }
+    default void onOrderAmended(final OrderAmendedDecoder event) {}
 
-    default void onOrderAmended(final OrderAmendedDecoder event) {
-        onOther(event);
-    }
+    default void onOrderCancelled(final OrderCancelledDecoder event) {}
 
-    default void onOrderCancelled(final OrderCancelledDecoder event) {
-        onOther(event);
-    }
+    default void onOrderReduced(final OrderReducedDecoder event) {}
 
-    default void onOrderReduced(final OrderReducedDecoder event) {
-        onOther(event);
-    }
+    default void onOrderRefilled(final OrderRefilledDecoder event) {}
 
-    default void onOrderRefilled(final OrderRefilledDecoder event) {
-        onOther(event);
-    }
+    default void onOrderRested(final OrderRestedDecoder event) {}
 
-    default void onOrderRested(final OrderRestedDecoder event) {
-        onOther(event);
-    }
+    default void onOrderTerms(final OrderTermsDecoder event) {}
 
-    default void onOrderTerms(final OrderTermsDecoder event) {
-        onOther(event);
-    }
+    default void onOrderTriggered(final OrderTriggeredDecoder event) {}
 
-    default void onOrderTriggered(final OrderTriggeredDecoder event) {
-        onOther(event);
-    }
+    default void onPrincipalChanged(final PrincipalChangedDecoder event) {}
 
-    default void onPrincipalChanged(final PrincipalChangedDecoder event) {
-        onOther(event);
-    }
+    default void onRetentionChanged(final RetentionChangedDecoder event) {}
 
-    default void onRetentionChanged(final RetentionChangedDecoder event) {
-        onOther(event);
-    }
+    default void onSpendingChanged(final SpendingChangedDecoder event) {}
 
-    default void onSpendingChanged(final SpendingChangedDecoder event) {
-        onOther(event);
-    }
+    default void onSpendingLimitChanged(final SpendingLimitChangedDecoder event) {}
 
-    default void onSpendingLimitChanged(final SpendingLimitChangedDecoder event) {
-        onOther(event);
-    }
+    default void onStateHashRecorded(final StateHashRecordedDecoder event) {}
 
-    default void onStateHashRecorded(final StateHashRecordedDecoder event) {
-        onOther(event);
-    }
+    default void onSubAccountChanged(final SubAccountChangedDecoder event) {}
 
-    default void onSubAccountChanged(final SubAccountChangedDecoder event) {
-        onOther(event);
-    }
+    default void onTrade(final TradeDecoder event) {}
 
-    default void onTrade(final TradeDecoder event) {
-        onOther(event);
-    }
+    default void onVolumeTierChanged(final VolumeTierChangedDecoder event) {}
 
-    default void onVolumeTierChanged(final VolumeTierChangedDecoder event) {
-        onOther(event);
-    }
+    default void onWithdrawalCancelRequested(final WithdrawalCancelRequestedDecoder event) {}
 
-    default void onWithdrawalCancelRequested(final WithdrawalCancelRequestedDecoder event) {
-        onOther(event);
-    }
+    default void onWithdrawalEnded(final WithdrawalEndedDecoder event) {}
 
-    default void onWithdrawalEnded(final WithdrawalEndedDecoder event) {
-        onOther(event);
-    }
+    default void onWithdrawalRequested(final WithdrawalRequestedDecoder event) {}
 
-    default void onWithdrawalRequested(final WithdrawalRequestedDecoder event) {
-        onOther(event);
-    }
-
-    default void onWithdrawalRulesChanged(final WithdrawalRulesChangedDecoder event) {
-        onOther(event);
-    }
+    default void onWithdrawalRulesChanged(final WithdrawalRulesChangedDecoder event) {}
 }

@@ -45,53 +45,57 @@ import io.unidatum.exchange.sbe.event.WithdrawalEndedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRequestedDecoder;
 import io.unidatum.exchange.sbe.event.WithdrawalRulesChangedDecoder;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 /** Decodes journal events and dispatches them by template id. Does not allocate. Not thread safe. */
 public final class EventReader {
-    private final AccountChangedDecoder accountChanged = new AccountChangedDecoder();
-    private final AccountLimitsChangedDecoder accountLimitsChanged = new AccountLimitsChangedDecoder();
-    private final ApiKeyChangedDecoder apiKeyChanged = new ApiKeyChangedDecoder();
-    private final AssetChangedDecoder assetChanged = new AssetChangedDecoder();
-    private final AssetCreatedDecoder assetCreated = new AssetCreatedDecoder();
-    private final AuctionUncrossedDecoder auctionUncrossed = new AuctionUncrossedDecoder();
-    private final BalanceChangedDecoder balanceChanged = new BalanceChangedDecoder();
-    private final CapacityChangedDecoder capacityChanged = new CapacityChangedDecoder();
-    private final ConnectionChangedDecoder connectionChanged = new ConnectionChangedDecoder();
-    private final ConsumerChangedDecoder consumerChanged = new ConsumerChangedDecoder();
-    private final DeadManTimerSetDecoder deadManTimerSet = new DeadManTimerSetDecoder();
-    private final EncodingVersionChangedDecoder encodingVersionChanged = new EncodingVersionChangedDecoder();
-    private final FeeTierChangedDecoder feeTierChanged = new FeeTierChangedDecoder();
-    private final FeeTierEarnedDecoder feeTierEarned = new FeeTierEarnedDecoder();
-    private final GenesisAppliedDecoder genesisApplied = new GenesisAppliedDecoder();
-    private final InstrumentCreatedDecoder instrumentCreated = new InstrumentCreatedDecoder();
-    private final InstrumentRulesChangedDecoder instrumentRulesChanged = new InstrumentRulesChangedDecoder();
-    private final InstrumentStatusChangedDecoder instrumentStatusChanged = new InstrumentStatusChangedDecoder();
-    private final InstrumentTermsChangedDecoder instrumentTermsChanged = new InstrumentTermsChangedDecoder();
-    private final JournalAcknowledgedDecoder journalAcknowledged = new JournalAcknowledgedDecoder();
-    private final JournalSpaceChangedDecoder journalSpaceChanged = new JournalSpaceChangedDecoder();
-    private final ListingChangedDecoder listingChanged = new ListingChangedDecoder();
-    private final MakerProtectionChangedDecoder makerProtectionChanged = new MakerProtectionChangedDecoder();
-    private final MarketFeesChangedDecoder marketFeesChanged = new MarketFeesChangedDecoder();
-    private final OrderAcceptedDecoder orderAccepted = new OrderAcceptedDecoder();
-    private final OrderAmendedDecoder orderAmended = new OrderAmendedDecoder();
-    private final OrderCancelledDecoder orderCancelled = new OrderCancelledDecoder();
-    private final OrderReducedDecoder orderReduced = new OrderReducedDecoder();
-    private final OrderRefilledDecoder orderRefilled = new OrderRefilledDecoder();
-    private final OrderRestedDecoder orderRested = new OrderRestedDecoder();
-    private final OrderTermsDecoder orderTerms = new OrderTermsDecoder();
-    private final OrderTriggeredDecoder orderTriggered = new OrderTriggeredDecoder();
-    private final PrincipalChangedDecoder principalChanged = new PrincipalChangedDecoder();
-    private final RetentionChangedDecoder retentionChanged = new RetentionChangedDecoder();
-    private final SpendingChangedDecoder spendingChanged = new SpendingChangedDecoder();
-    private final SpendingLimitChangedDecoder spendingLimitChanged = new SpendingLimitChangedDecoder();
-    private final StateHashRecordedDecoder stateHashRecorded = new StateHashRecordedDecoder();
-    private final SubAccountChangedDecoder subAccountChanged = new SubAccountChangedDecoder();
-    private final TradeDecoder trade = new TradeDecoder();
-    private final VolumeTierChangedDecoder volumeTierChanged = new VolumeTierChangedDecoder();
-    private final WithdrawalCancelRequestedDecoder withdrawalCancelRequested = new WithdrawalCancelRequestedDecoder();
-    private final WithdrawalEndedDecoder withdrawalEnded = new WithdrawalEndedDecoder();
-    private final WithdrawalRequestedDecoder withdrawalRequested = new WithdrawalRequestedDecoder();
-    private final WithdrawalRulesChangedDecoder withdrawalRulesChanged = new WithdrawalRulesChangedDecoder();
+    private final Int2ObjectHashMap<MessageDecoderFlyweight> byTemplateId = new Int2ObjectHashMap<>();
+    private final AccountChangedDecoder accountChanged = known(new AccountChangedDecoder());
+    private final AccountLimitsChangedDecoder accountLimitsChanged = known(new AccountLimitsChangedDecoder());
+    private final ApiKeyChangedDecoder apiKeyChanged = known(new ApiKeyChangedDecoder());
+    private final AssetChangedDecoder assetChanged = known(new AssetChangedDecoder());
+    private final AssetCreatedDecoder assetCreated = known(new AssetCreatedDecoder());
+    private final AuctionUncrossedDecoder auctionUncrossed = known(new AuctionUncrossedDecoder());
+    private final BalanceChangedDecoder balanceChanged = known(new BalanceChangedDecoder());
+    private final CapacityChangedDecoder capacityChanged = known(new CapacityChangedDecoder());
+    private final ConnectionChangedDecoder connectionChanged = known(new ConnectionChangedDecoder());
+    private final ConsumerChangedDecoder consumerChanged = known(new ConsumerChangedDecoder());
+    private final DeadManTimerSetDecoder deadManTimerSet = known(new DeadManTimerSetDecoder());
+    private final EncodingVersionChangedDecoder encodingVersionChanged = known(new EncodingVersionChangedDecoder());
+    private final FeeTierChangedDecoder feeTierChanged = known(new FeeTierChangedDecoder());
+    private final FeeTierEarnedDecoder feeTierEarned = known(new FeeTierEarnedDecoder());
+    private final GenesisAppliedDecoder genesisApplied = known(new GenesisAppliedDecoder());
+    private final InstrumentCreatedDecoder instrumentCreated = known(new InstrumentCreatedDecoder());
+    private final InstrumentRulesChangedDecoder instrumentRulesChanged = known(new InstrumentRulesChangedDecoder());
+    private final InstrumentStatusChangedDecoder instrumentStatusChanged = known(new InstrumentStatusChangedDecoder());
+    private final InstrumentTermsChangedDecoder instrumentTermsChanged = known(new InstrumentTermsChangedDecoder());
+    private final JournalAcknowledgedDecoder journalAcknowledged = known(new JournalAcknowledgedDecoder());
+    private final JournalSpaceChangedDecoder journalSpaceChanged = known(new JournalSpaceChangedDecoder());
+    private final ListingChangedDecoder listingChanged = known(new ListingChangedDecoder());
+    private final MakerProtectionChangedDecoder makerProtectionChanged = known(new MakerProtectionChangedDecoder());
+    private final MarketFeesChangedDecoder marketFeesChanged = known(new MarketFeesChangedDecoder());
+    private final OrderAcceptedDecoder orderAccepted = known(new OrderAcceptedDecoder());
+    private final OrderAmendedDecoder orderAmended = known(new OrderAmendedDecoder());
+    private final OrderCancelledDecoder orderCancelled = known(new OrderCancelledDecoder());
+    private final OrderReducedDecoder orderReduced = known(new OrderReducedDecoder());
+    private final OrderRefilledDecoder orderRefilled = known(new OrderRefilledDecoder());
+    private final OrderRestedDecoder orderRested = known(new OrderRestedDecoder());
+    private final OrderTermsDecoder orderTerms = known(new OrderTermsDecoder());
+    private final OrderTriggeredDecoder orderTriggered = known(new OrderTriggeredDecoder());
+    private final PrincipalChangedDecoder principalChanged = known(new PrincipalChangedDecoder());
+    private final RetentionChangedDecoder retentionChanged = known(new RetentionChangedDecoder());
+    private final SpendingChangedDecoder spendingChanged = known(new SpendingChangedDecoder());
+    private final SpendingLimitChangedDecoder spendingLimitChanged = known(new SpendingLimitChangedDecoder());
+    private final StateHashRecordedDecoder stateHashRecorded = known(new StateHashRecordedDecoder());
+    private final SubAccountChangedDecoder subAccountChanged = known(new SubAccountChangedDecoder());
+    private final TradeDecoder trade = known(new TradeDecoder());
+    private final VolumeTierChangedDecoder volumeTierChanged = known(new VolumeTierChangedDecoder());
+    private final WithdrawalCancelRequestedDecoder withdrawalCancelRequested =
+            known(new WithdrawalCancelRequestedDecoder());
+    private final WithdrawalEndedDecoder withdrawalEnded = known(new WithdrawalEndedDecoder());
+    private final WithdrawalRequestedDecoder withdrawalRequested = known(new WithdrawalRequestedDecoder());
+    private final WithdrawalRulesChangedDecoder withdrawalRulesChanged = known(new WithdrawalRulesChangedDecoder());
 
     /** Dispatches an event. Returns false, without calling the listener, if the template is unknown to this build. */
     public boolean read(
@@ -195,5 +199,15 @@ public final class EventReader {
             }
         }
         return true;
+    }
+
+    /** Returns the reused decoder of an event, or null if the template is unknown to this build. */
+    public MessageDecoderFlyweight decoder(final int templateId) {
+        return byTemplateId.get(templateId);
+    }
+
+    private <D extends MessageDecoderFlyweight> D known(final D decoder) {
+        byTemplateId.put(decoder.sbeTemplateId(), decoder);
+        return decoder;
     }
 }

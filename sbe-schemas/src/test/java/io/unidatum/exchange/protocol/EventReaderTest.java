@@ -2,16 +2,18 @@ package io.unidatum.exchange.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.unidatum.exchange.sbe.event.JournalFrameDecoder;
 import io.unidatum.exchange.sbe.event.TradeDecoder;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.sbe.MessageDecoderFlyweight;
 import org.junit.jupiter.api.Test;
 
 class EventReaderTest {
@@ -27,6 +29,11 @@ class EventReaderTest {
         events.forEach((id, name) -> assertTrue(reader.read(id, buffer, 0, 0, 0, listener()), name));
 
         assertEquals(events.values().stream().map(name -> name + "Decoder").toList(), heard);
+        assertEquals(
+                heard,
+                events.keySet().stream()
+                        .map(id -> reader.decoder(id).getClass().getSimpleName())
+                        .toList());
     }
 
     @Test
@@ -40,22 +47,18 @@ class EventReaderTest {
     void shouldSkipALaterEvent() {
         assertFalse(reader.read(9_999, buffer, 0, 0, 0, listener()));
         assertTrue(heard.isEmpty());
+        assertNull(reader.decoder(9_999));
     }
 
     private EventListener listener() {
-        return new EventListener() {
-            @Override
-            public void onOther(final MessageDecoderFlyweight event) {
-                heard.add(event.getClass().getSimpleName());
+        final InvocationHandler handler = (proxy, method, arguments) -> {
+            if (arguments[0] instanceof TradeDecoder trade && trade.tradeId() != 0) {
+                heard.add("trade " + trade.tradeId());
             }
-
-            @Override
-            public void onTrade(final TradeDecoder event) {
-                if (event.tradeId() != 0) {
-                    heard.add("trade " + event.tradeId());
-                }
-                EventListener.super.onTrade(event);
-            }
+            heard.add(arguments[0].getClass().getSimpleName());
+            return null;
         };
+        return (EventListener)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {EventListener.class}, handler);
     }
 }

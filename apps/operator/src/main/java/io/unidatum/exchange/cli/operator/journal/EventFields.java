@@ -2,7 +2,6 @@ package io.unidatum.exchange.cli.operator.journal;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.unidatum.exchange.protocol.Capacity;
-import io.unidatum.exchange.protocol.EventListener;
 import io.unidatum.exchange.protocol.EventReader;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.common.Hash256Decoder;
@@ -38,18 +37,19 @@ final class EventFields {
             final int blockLength,
             final int version)
             throws IOException {
-        final DecoderCapture found = new DecoderCapture();
-        if (!reader.read(templateId, buffer, offset, blockLength, version, found)) {
+        final MessageDecoderFlyweight event = reader.decoder(templateId);
+        if (event == null) {
             json.writeStringField("event", "template " + templateId);
             return;
         }
-        final Class<?> type = found.event.getClass();
+        event.wrap(buffer, offset, blockLength, version);
+        final Class<?> type = event.getClass();
         final String name = type.getSimpleName().replaceFirst("Decoder$", "");
         json.writeStringField("event", name);
         json.writeObjectFieldStart("fields");
         try {
             for (final Field field : fieldsOf.computeIfAbsent(type, EventFields::fields)) {
-                write(json, field, field.value().invoke(found.event));
+                write(json, field, field.value().invoke(event));
             }
         } catch (final IllegalAccessException | InvocationTargetException ex) {
             throw new IllegalStateException("event " + name + " cannot be read", ex);
@@ -134,14 +134,4 @@ final class EventFields {
     }
 
     private record Field(String name, int id, Method value, Object nullValue) {}
-
-    /** Captures the decoder of any event type. */
-    private static final class DecoderCapture implements EventListener {
-        private MessageDecoderFlyweight event;
-
-        @Override
-        public void onOther(final MessageDecoderFlyweight decoder) {
-            event = decoder;
-        }
-    }
 }
