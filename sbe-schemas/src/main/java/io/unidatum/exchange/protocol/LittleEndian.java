@@ -11,6 +11,8 @@ import org.agrona.UnsafeApi;
  * in registers after each field. It assumes the same here unless it knows that the array is not null, which is why that
  * is checked.
  *
+ * <p>Indexes are longs, so that a constant offset which is added to one becomes part of the instruction.
+ *
  * <p>There are no bounds checks: callers must make sure that the array has room for the whole message.
  */
 public final class LittleEndian {
@@ -19,68 +21,35 @@ public final class LittleEndian {
 
     private LittleEndian() {}
 
-    public static long getLong(final byte[] bytes, final int index) {
-        final long value = UnsafeApi.getLong(requireNonNull(bytes), BASE + index);
-        return IS_NATIVE ? value : Long.reverseBytes(value);
-    }
-
-    public static int getInt(final byte[] bytes, final int index) {
-        final int value = UnsafeApi.getInt(requireNonNull(bytes), BASE + index);
-        return IS_NATIVE ? value : Integer.reverseBytes(value);
-    }
-
-    public static int getUnsignedShort(final byte[] bytes, final int index) {
-        final short value = UnsafeApi.getShort(requireNonNull(bytes), BASE + index);
-        return Short.toUnsignedInt(IS_NATIVE ? value : Short.reverseBytes(value));
-    }
-
-    public static int getUnsignedByte(final byte[] bytes, final int index) {
-        return UnsafeApi.getByte(requireNonNull(bytes), BASE + index) & 0xff;
-    }
-
-    public static void putLong(final byte[] bytes, final int index, final long value) {
-        UnsafeApi.putLong(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Long.reverseBytes(value));
-    }
-
-    public static void putInt(final byte[] bytes, final int index, final int value) {
-        UnsafeApi.putInt(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Integer.reverseBytes(value));
-    }
-
-    public static void putShort(final byte[] bytes, final int index, final int value) {
-        UnsafeApi.putShort(
-                requireNonNull(bytes), BASE + index, IS_NATIVE ? (short) value : Short.reverseBytes((short) value));
-    }
-
-    public static void putByte(final byte[] bytes, final int index, final int value) {
-        UnsafeApi.putByte(requireNonNull(bytes), BASE + index, (byte) value);
-    }
-
-    /** As {@link #putLong(byte[], int, long)}. With a long index, a constant offset becomes part of the instruction. */
-    public static void putLong(final byte[] bytes, final long index, final long value) {
-        UnsafeApi.putLong(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Long.reverseBytes(value));
-    }
-
-    /** As {@link #putShort(byte[], int, int)}, with a long index. */
-    public static void putShort(final byte[] bytes, final long index, final int value) {
-        UnsafeApi.putShort(
-                requireNonNull(bytes), BASE + index, IS_NATIVE ? (short) value : Short.reverseBytes((short) value));
-    }
-
-    /** As {@link #putByte(byte[], int, int)}, with a long index. */
-    public static void putByte(final byte[] bytes, final long index, final int value) {
-        UnsafeApi.putByte(requireNonNull(bytes), BASE + index, (byte) value);
-    }
-
-    /** As {@link #getLong(byte[], int)}, with a long index. */
     public static long getLong(final byte[] bytes, final long index) {
         final long value = UnsafeApi.getLong(requireNonNull(bytes), BASE + index);
         return IS_NATIVE ? value : Long.reverseBytes(value);
     }
 
-    /** As {@link #getInt(byte[], int)}, with a long index. */
     public static int getInt(final byte[] bytes, final long index) {
         final int value = UnsafeApi.getInt(requireNonNull(bytes), BASE + index);
         return IS_NATIVE ? value : Integer.reverseBytes(value);
+    }
+
+    public static int getUnsignedByte(final byte[] bytes, final long index) {
+        return UnsafeApi.getByte(requireNonNull(bytes), BASE + index) & 0xff;
+    }
+
+    public static void putLong(final byte[] bytes, final long index, final long value) {
+        UnsafeApi.putLong(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Long.reverseBytes(value));
+    }
+
+    public static void putInt(final byte[] bytes, final long index, final int value) {
+        UnsafeApi.putInt(requireNonNull(bytes), BASE + index, IS_NATIVE ? value : Integer.reverseBytes(value));
+    }
+
+    public static void putShort(final byte[] bytes, final long index, final int value) {
+        UnsafeApi.putShort(
+                requireNonNull(bytes), BASE + index, IS_NATIVE ? (short) value : Short.reverseBytes((short) value));
+    }
+
+    public static void putByte(final byte[] bytes, final long index, final int value) {
+        UnsafeApi.putByte(requireNonNull(bytes), BASE + index, (byte) value);
     }
 
     /** Packs an SBE message header into one word. */

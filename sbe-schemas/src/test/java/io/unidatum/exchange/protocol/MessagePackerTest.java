@@ -172,7 +172,7 @@ class MessagePackerTest {
     private static void putWords(final MessagePacker target, final byte[] message) {
         final int pairs = MessagePacker.pairs(message.length);
         final byte[] padded = Arrays.copyOf(message, pairs * MessagePacker.PAIR_LENGTH);
-        target.begin(LittleEndian.getUnsignedShort(padded, Short.BYTES), message.length);
+        target.begin(LittleEndian.getInt(padded, 0) >>> Short.SIZE, message.length);
         for (int pair = 0; pair < pairs; pair++) {
             final int at = pair * MessagePacker.PAIR_LENGTH;
             target.put(pair, LittleEndian.getLong(padded, at), LittleEndian.getLong(padded, at + Long.BYTES));
