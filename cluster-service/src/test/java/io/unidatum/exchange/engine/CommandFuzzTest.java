@@ -139,7 +139,7 @@ class CommandFuzzTest {
     private void send(final PrincipalKey key, final byte[] message, final String context) {
         exchange.machine.onTimer(exchange.now);
         final Business before = Business.of(exchange.machine);
-        final int remembered = exchange.machine.rememberedRequestCount();
+        final int remembered = exchange.machine.state().requests.size();
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length]);
         buffer.putBytes(0, message);
         final int length = exchange.machine.onCommand(exchange.now, key, buffer, 0, message.length);
@@ -156,7 +156,7 @@ class CommandFuzzTest {
         if (response.reason() == RejectReason.MALFORMED) {
             assertThat(length).as(context).isEqualTo(Response.LENGTH);
             assertThat(Business.of(exchange.machine)).as(context).isEqualTo(before);
-            assertThat(exchange.machine.rememberedRequestCount()).as(context).isEqualTo(remembered);
+            assertThat(exchange.machine.state().requests.size()).as(context).isEqualTo(remembered);
         } else if (length == Response.LENGTH && !response.isAccepted()) {
             assertThat(Business.of(exchange.machine)).as(context).isEqualTo(before);
         }

@@ -88,7 +88,7 @@ class AuthorityTest {
         assertThat(exchange.send(PrincipalKey.NONE, 0, c -> c.genesis(PrincipalKey.NONE, "x", 1, 1))
                         .reason())
                 .isEqualTo(RejectReason.NOT_AUTHORISED);
-        assertThat(exchange.machine.isInitialised()).isFalse();
+        assertThat(exchange.machine.state().initialised()).isFalse();
         accept(exchange.operate(c -> c.genesis(OPERATOR, "x", 1, 1)));
         assertThat(roleOf(exchange, OPERATOR)).isEqualTo(Role.OPERATOR);
         assertThat(exchange.operate(c -> c.genesis(OPERATOR, "y", 1, 1)).reason())

@@ -56,7 +56,7 @@ class BalancesQueryTest {
         }
         final List<Entry> all = new ArrayList<>();
         final Business before = Business.of(exchange.machine);
-        final int remembered = exchange.machine.rememberedRequestCount();
+        final int remembered = exchange.machine.state().requests.size();
         long cursor = 0;
         do {
             final Page page = ask(EngineFixture.GATEWAY, cursor);
@@ -68,7 +68,7 @@ class BalancesQueryTest {
         assertThat(all).containsExactlyInAnyOrderElementsOf(expected).hasSameSizeAs(expected);
         assertThat(all.stream().map(Entry::account)).isSorted();
         assertThat(Business.of(exchange.machine)).isEqualTo(before);
-        assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
+        assertThat(exchange.machine.state().requests.size()).isEqualTo(remembered);
     }
 
     @Test

@@ -159,12 +159,12 @@ class BatchTest {
         malformed(exchange.commands.batch(exchange.commands.batch(order)));
         // The account id does not fit in 63 bits.
         malformed(exchange.commands.batch(order, with(cancel, 8 + 22, 0x8000)));
-        assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
+        assertThat(exchange.machine.state().requests.size()).isEqualTo(remembered);
         accept(batch(order).get(0));
     }
 
     private void malformed(final byte[] message) {
-        remembered = exchange.machine.rememberedRequestCount();
+        remembered = exchange.machine.state().requests.size();
         final Business before = Business.of(exchange.machine);
         final Response response = exchange.send(GATEWAY, message);
         assertThat(response.reason()).isEqualTo(RejectReason.MALFORMED);

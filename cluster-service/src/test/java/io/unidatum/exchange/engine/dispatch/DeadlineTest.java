@@ -118,7 +118,7 @@ class DeadlineTest {
         }
         exchange.pass(6 * SECOND);
 
-        assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(limit / 4);
+        assertThat(exchange.machine.state().requests.size()).isEqualTo(limit / 4);
     }
 
     @Test
@@ -163,12 +163,12 @@ class DeadlineTest {
         final long late = exchange.now + SECOND;
         exchange.pass(60 * SECOND);
         final long newer = place("reused");
-        final int remembered = exchange.machine.rememberedRequestCount();
+        final int remembered = exchange.machine.state().requests.size();
 
         accept(send(0, late, c -> c.cancel(0, "old")));
         assertThat(send(0, late, c -> c.cancel(0, "reused")).reason()).isEqualTo(RejectReason.EXPIRED_COMMAND);
         accept(send(0, late, c -> c.cancel(newer, "")));
-        assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
+        assertThat(exchange.machine.state().requests.size()).isEqualTo(remembered);
     }
 
     @Test

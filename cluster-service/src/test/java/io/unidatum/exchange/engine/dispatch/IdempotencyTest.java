@@ -159,12 +159,12 @@ class IdempotencyTest {
     @Test
     void shouldForgetARequestOnceItsValidUntilHasPassed() {
         accept(exchange.send(GATEWAY, buy(1, "10", exchange.now + SECOND)));
-        final int remembered = exchange.machine.rememberedRequestCount();
+        final int remembered = exchange.machine.state().requests.size();
         exchange.now += 40 * SECOND;
         exchange.send(GATEWAY, new byte[0]);
 
         assertThat(remembered).isPositive();
-        assertThat(exchange.machine.rememberedRequestCount()).isZero();
+        assertThat(exchange.machine.state().requests.size()).isZero();
     }
 
     /**
@@ -193,12 +193,12 @@ class IdempotencyTest {
         // A plain request is remembered for twice the time that it had left.
         exchange.now += 50 * SECOND - EngineFixture.SECOND / 2;
         exchange.send(GATEWAY, new byte[0]);
-        final int remembered = exchange.machine.rememberedRequestCount();
+        final int remembered = exchange.machine.state().requests.size();
         exchange.now += SECOND;
         exchange.send(GATEWAY, new byte[0]);
 
         assertThat(remembered).isOne();
-        assertThat(exchange.machine.rememberedRequestCount()).isZero();
+        assertThat(exchange.machine.state().requests.size()).isZero();
     }
 
     @Test
@@ -214,7 +214,8 @@ class IdempotencyTest {
             exchange.now += SECOND / 1000;
             exchange.machine.onTimer(exchange.now);
             restored.onTimer(exchange.now);
-            assertThat(restored.rememberedRequestCount()).isEqualTo(exchange.machine.rememberedRequestCount());
+            assertThat(restored.state().requests.size())
+                    .isEqualTo(exchange.machine.state().requests.size());
         }
         assertThat(restored.stateHash()).isEqualTo(exchange.machine.stateHash());
     }

@@ -64,7 +64,7 @@ class NumberedCommandTest {
     @Test
     void shouldWriteOneFrameForAGroupAndStoreNoRequest() {
         final int frames = exchange.journal.frames.size();
-        final int remembered = machine.rememberedRequestCount();
+        final int remembered = machine.state().requests.size();
 
         final List<Response> outcomes = send(1, GATEWAY_NUMBER, buy(), buy(), cancel(1));
 
@@ -72,7 +72,7 @@ class NumberedCommandTest {
         assertThat(outcomes).extracting(Response::requestIdLow).containsExactly(1L, 2L, 3L);
         assertThat(outcomes).extracting(Response::requestIdHigh).containsOnly(epoch);
         assertThat(exchange.journal.frames).hasSize(frames + 1);
-        assertThat(machine.rememberedRequestCount()).isEqualTo(remembered);
+        assertThat(machine.state().requests.size()).isEqualTo(remembered);
     }
 
     @Test

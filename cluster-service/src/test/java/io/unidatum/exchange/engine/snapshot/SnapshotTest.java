@@ -118,7 +118,7 @@ class SnapshotTest {
         final ExchangeStateMachine machine = newMachine();
         EngineFixture.restore(machine, EngineFixture.snapshotOf(newMachine()));
         assertThat(machine.isSnapshotComplete()).isTrue();
-        assertThat(machine.isInitialised()).isFalse();
+        assertThat(machine.state().initialised()).isFalse();
     }
 
     private static boolean isRestorable(final List<byte[]> messages) {

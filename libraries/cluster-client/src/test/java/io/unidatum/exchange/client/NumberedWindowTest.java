@@ -21,7 +21,7 @@ class NumberedWindowTest {
 
     @Test
     void shouldSendCommandsReleasedTogetherAsOneGroupAndALoneCommandAtOnce() {
-        final int remembered = link.machine.rememberedRequestCount();
+        final int remembered = link.machine.state().requests.size();
         link.submit("a");
         link.submit("b");
         assertThat(link.send()).containsExactly("1-2");
@@ -32,7 +32,7 @@ class NumberedWindowTest {
 
         assertThat(link.told).containsExactly("a NONE", "b NONE", "c NONE");
         assertThat(link.results).extracting(CommandResult::requestIdLow).containsExactly(1L, 2L, 3L);
-        assertThat(link.machine.rememberedRequestCount()).isEqualTo(remembered);
+        assertThat(link.machine.state().requests.size()).isEqualTo(remembered);
         assertThat(link.queue.pending()).isZero();
     }
 

@@ -16,7 +16,6 @@ import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.SelfTrades;
 import io.unidatum.exchange.engine.state.accounts.AccountRegistry;
 import io.unidatum.exchange.engine.state.trading.Instrument;
-import io.unidatum.exchange.engine.state.trading.ListTerms;
 import io.unidatum.exchange.engine.state.trading.OrderKind;
 import io.unidatum.exchange.engine.state.trading.OrderRecords;
 import io.unidatum.exchange.engine.state.trading.SpecialTermRecords;
@@ -42,7 +41,6 @@ final class OrderDraft {
     private final ExchangeState state;
     private final OrderRecords orders;
     private final SpecialTermRecords terms;
-    private final ListTerms lists;
     private final AccountRegistry accounts;
     private final RiskRules riskRules;
     private final QuoteAmount quoteAmount;
@@ -54,7 +52,6 @@ final class OrderDraft {
         this.state = state;
         this.orders = state.orders;
         this.terms = state.terms;
-        this.lists = state.lists;
         this.accounts = state.accounts;
         this.riskRules = new RiskRules(state);
         this.factory = factory;

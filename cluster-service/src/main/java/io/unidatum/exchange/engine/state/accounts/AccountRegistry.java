@@ -56,12 +56,7 @@ public final class AccountRegistry extends AccountBalances {
         return page == null ? NO_ACCOUNT : page[(int) id & PAGE_SIZE - 1];
     }
 
-    /** Finds a customer's account; NO_ACCOUNT if the id is reserved or unknown. */
-    public int customer(final long id) {
-        return id < ReservedAccounts.FIRST_CUSTOMER ? NO_ACCOUNT : get(id);
-    }
-
-    /** As {@link #customer(long)}, for the account of a command. */
+    /** Finds the customer's account of a command; NO_ACCOUNT if its id is reserved or unknown. */
     public int customerOf(final Command command) {
         return command.account() < ReservedAccounts.FIRST_CUSTOMER ? NO_ACCOUNT : of(command);
     }

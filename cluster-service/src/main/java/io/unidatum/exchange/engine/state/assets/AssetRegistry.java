@@ -37,10 +37,6 @@ public final class AssetRegistry {
         return asset;
     }
 
-    int size() {
-        return ordered.size();
-    }
-
     public Asset inSlot(final int slot) {
         return bySlot.get(slot);
     }

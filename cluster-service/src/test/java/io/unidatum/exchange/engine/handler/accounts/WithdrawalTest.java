@@ -226,9 +226,9 @@ class WithdrawalTest {
                 accept(request(account, "1"));
             }
         }
-        final int remembered = exchange.machine.rememberedRequestCount();
+        final int remembered = exchange.machine.state().requests.size();
         assertThat(request(2000 + accounts, "1").reason()).isEqualTo(RejectReason.WITHDRAWAL_CAPACITY);
-        assertThat(exchange.machine.rememberedRequestCount()).isEqualTo(remembered);
+        assertThat(exchange.machine.state().requests.size()).isEqualTo(remembered);
         accept(end(2000, 1, WithdrawalState.FAILED, "0", 0));
         accept(request(2000 + accounts, "1"));
 

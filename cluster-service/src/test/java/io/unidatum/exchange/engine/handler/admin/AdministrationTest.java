@@ -43,7 +43,7 @@ class AdministrationTest {
                         new Event.AccountChanged(1, 1, false, 0, 0, 0),
                         new Event.AccountChanged(2, 1, false, 0, 0, 0),
                         new Event.AccountChanged(3, 1, false, 0, 0, 0));
-        assertThat(fresh.machine.isInitialised()).isTrue();
+        assertThat(fresh.machine.state().initialised()).isTrue();
     }
 
     @Test
@@ -54,7 +54,7 @@ class AdministrationTest {
                 .isEqualTo(RejectReason.INVALID_RATE);
         assertThat(fresh.operate(c -> c.genesis(OPERATOR, "\u0007", 0, 0)).reason())
                 .isEqualTo(RejectReason.INVALID_NAME);
-        assertThat(fresh.machine.isInitialised()).isFalse();
+        assertThat(fresh.machine.state().initialised()).isFalse();
     }
 
     @Test
