@@ -2,6 +2,7 @@ package io.unidatum.exchange.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The endpoints of one cluster member. All ports are derived from a base port: member {@code i} uses
@@ -110,14 +111,9 @@ public record MemberEndpoints(int memberId, String host, int firstPort) {
 
     /** The list a cluster client connects with: {@code 0=host:port,1=host:port,2=host:port}. */
     public static String ingressEndpoints(final List<MemberEndpoints> members) {
-        final StringBuilder builder = new StringBuilder();
-        for (final MemberEndpoints member : members) {
-            if (!builder.isEmpty()) {
-                builder.append(',');
-            }
-            builder.append(member.memberId()).append('=').append(member.ingress());
-        }
-        return builder.toString();
+        return members.stream()
+                .map(member -> member.memberId() + "=" + member.ingress())
+                .collect(Collectors.joining(","));
     }
 
     private String endpoint(final int index) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.node.backup;
 
+import io.unidatum.exchange.runtime.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,7 +59,7 @@ final class HashedFiles {
     }
 
     private static String read(final InputStream source, final FileChannel target) throws IOException {
-        final MessageDigest digest = sha256();
+        final MessageDigest digest = Sha256.digest();
         final byte[] bytes = new byte[CHUNK];
         long position = 0;
         for (int length = source.readNBytes(bytes, 0, CHUNK); length > 0; length = source.readNBytes(bytes, 0, CHUNK)) {
@@ -91,13 +91,5 @@ final class HashedFiles {
             }
         }
         return true;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException(ex);
-        }
     }
 }
