@@ -49,10 +49,14 @@ class OldNodeWatchTest {
     }
 
     @Test
-    void shouldStartBesideRecentNodesWhoseDataIsOld() {
+    void shouldStartBesideThePreviousReleaseOnlyAtAVersionThatIsServed() {
         knows(0, 13);
-        knows(1, 13);
+        knows(1, 14);
         knows(2, 14);
+        assertThat(watch.reasonNotToStart().orElseThrow())
+                .contains(members.get(0).status(), "encoding version 3");
+
+        healths.set(0, "{\"encodingVersion\":13,\"knownEncodingVersion\":13}");
 
         assertThat(watch.reasonNotToStart()).isEmpty();
         assertThat(watch.isSettled()).isTrue();
