@@ -163,6 +163,17 @@ class UpgradeCommandTest {
         assertUnchanged();
     }
 
+    /** The installers run the command before they know whether the exchange is new. */
+    @Test
+    void shouldLeaveAnExchangeThatIsNotSetUpToTheSetup() {
+        try (ExchangeTestCluster empty = ExchangeTestCluster.launch(1)) {
+            environment.put(
+                    "CLUSTER_BASE_PORT", Integer.toString(empty.members().get(0).firstPort()));
+
+            assertThat(run(0, "upgrade", "--yes", "--have-backup")).contains("needs no upgrade");
+        }
+    }
+
     private void assertUpgraded() {
         assertThat(node().encodingVersion()).isEqualTo(EncodingVersions.MIN_SERVED);
         assertThat(node().snapshot().snapshotEncodingVersion()).isEqualTo(EncodingVersions.MIN_SERVED);
