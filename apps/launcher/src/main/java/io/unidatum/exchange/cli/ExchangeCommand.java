@@ -25,7 +25,6 @@ import io.unidatum.exchange.cli.operator.settlement.TestNetworkCommand;
 import io.unidatum.exchange.cli.operator.shell.DatabaseShellCommand;
 import io.unidatum.exchange.cli.operator.shell.RedisShellCommand;
 import io.unidatum.exchange.cli.operator.status.HealthCommand;
-import io.unidatum.exchange.cli.operator.status.LogsCommand;
 import io.unidatum.exchange.cli.operator.status.StatusCommand;
 import io.unidatum.exchange.cli.operator.upgrade.UpgradeCommand;
 import io.unidatum.exchange.cli.page.DeskCommand;
@@ -97,7 +96,6 @@ public final class ExchangeCommand implements Runnable {
             StatusCommand.class,
             MonitorCommand.class,
             PreflightCommand.class,
-            LogsCommand.class,
             HealthCommand.class,
             SettlementCommand.class,
             ProveSettlementCommand.class,

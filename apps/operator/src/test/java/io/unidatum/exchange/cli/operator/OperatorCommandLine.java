@@ -8,7 +8,6 @@ import io.unidatum.exchange.cli.operator.journal.JournalCommand;
 import io.unidatum.exchange.cli.operator.recovery.PromoteCommand;
 import io.unidatum.exchange.cli.operator.recovery.SettlementCommand;
 import io.unidatum.exchange.cli.operator.status.HealthCommand;
-import io.unidatum.exchange.cli.operator.status.LogsCommand;
 import io.unidatum.exchange.cli.operator.status.StatusCommand;
 import io.unidatum.exchange.cli.operator.upgrade.UpgradeCommand;
 import io.unidatum.exchange.cli.settings.SettingSource;
@@ -30,7 +29,6 @@ public final class OperatorCommandLine {
             HealthCommand.class,
             HistoryCommand.class,
             JournalCommand.class,
-            LogsCommand.class,
             PromoteCommand.class,
             SettlementCommand.class,
             StatusCommand.class,

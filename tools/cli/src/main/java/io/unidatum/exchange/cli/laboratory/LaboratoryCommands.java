@@ -10,6 +10,7 @@ import io.unidatum.exchange.cli.registry.DrillCommand;
 import io.unidatum.exchange.cli.replay.ReplayCommand;
 import io.unidatum.exchange.cli.run.CleanCommand;
 import io.unidatum.exchange.cli.run.DownCommand;
+import io.unidatum.exchange.cli.run.LogsCommand;
 import io.unidatum.exchange.cli.run.RunCommand;
 import java.util.List;
 
@@ -19,6 +20,7 @@ public final class LaboratoryCommands implements AddedCommands {
     public List<Class<?>> commands() {
         return List.of(
                 RunCommand.class,
+                LogsCommand.class,
                 DownCommand.class,
                 CleanCommand.class,
                 DemoCommand.class,

@@ -3,10 +3,8 @@ package io.unidatum.exchange.cli.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.cli.operator.OperatorCommandLine;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,13 +17,6 @@ class ProcessArgumentsTest {
     @Test
     void shouldExplainThatANodeIsNotInTheCluster() {
         assertThat(errorOf("health", "node-7")).contains("there is no node-7: the cluster's last member is node-2");
-    }
-
-    @Test
-    void shouldExplainThatNoLogHasAMalformedName() throws IOException {
-        Files.createFile(Files.createDirectory(folder.resolve("logs")).resolve("gateway.log"));
-
-        assertThat(errorOf("logs", "(")).contains("there is no log of (");
     }
 
     private String errorOf(final String... arguments) {

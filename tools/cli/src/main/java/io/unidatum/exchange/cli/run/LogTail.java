@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.operator.status;
+package io.unidatum.exchange.cli.run;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.operator.status;
+package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
