@@ -3,13 +3,9 @@ package io.unidatum.exchange.cli.base;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.HashSet;
-import java.util.Set;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,7 +18,6 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
     private static final Pattern FIELD = Pattern.compile("(?<![\\w.=])([A-Za-z_]\\w*)=(?:\"([^\"]*)\"|([^\\s,]+))");
     private static final byte[] NOTHING = new byte[0];
 
-    private final JsonFactory json = new JsonFactory();
     private final ThrowableProxyConverter stackTrace = new ThrowableProxyConverter();
 
     @Override
@@ -38,40 +33,24 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(final ILoggingEvent event) {
-        final ByteArrayOutputStream line = new ByteArrayOutputStream(256);
-        try (JsonGenerator generator = json.createGenerator(line)) {
-            generator.writeStartObject();
-            final Set<String> written = new HashSet<>();
-            field(generator, written, "time", event.getInstant().toString());
-            field(generator, written, "level", event.getLevel().toString());
-            field(generator, written, "thread", event.getThreadName());
-            field(generator, written, "logger", event.getLoggerName());
-            field(generator, written, "message", event.getFormattedMessage());
-            if (event.getThrowableProxy() != null) {
-                field(generator, written, "exception", stackTrace.convert(event));
-            }
-            final Matcher fields = FIELD.matcher(event.getFormattedMessage());
-            while (fields.find()) {
-                field(generator, written, fields.group(1), fields.group(fields.group(2) == null ? 3 : 2));
-            }
-            generator.writeEndObject();
-            generator.writeRaw('\n');
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
+        final ObjectNode line = JsonNodeFactory.instance.objectNode();
+        line.put("time", event.getInstant().toString());
+        line.put("level", event.getLevel().toString());
+        line.put("thread", event.getThreadName());
+        line.put("logger", event.getLoggerName());
+        line.put("message", event.getFormattedMessage());
+        if (event.getThrowableProxy() != null) {
+            line.put("exception", stackTrace.convert(event));
         }
-        return line.toByteArray();
+        final Matcher fields = FIELD.matcher(event.getFormattedMessage());
+        while (fields.find()) {
+            line.putIfAbsent(fields.group(1), line.textNode(fields.group(fields.group(2) == null ? 3 : 2)));
+        }
+        return (line + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
     public byte[] footerBytes() {
         return NOTHING;
-    }
-
-    private static void field(
-            final JsonGenerator generator, final Set<String> written, final String name, final String value)
-            throws IOException {
-        if (written.add(name)) {
-            generator.writeStringField(name, value);
-        }
     }
 }
