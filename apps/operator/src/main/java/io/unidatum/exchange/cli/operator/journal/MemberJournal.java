@@ -10,6 +10,7 @@ import io.unidatum.exchange.client.journal.JournalAccess;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.journal.JournalPoint;
 import io.unidatum.exchange.client.journal.JournalReader;
+import io.unidatum.exchange.client.journal.StallTimer;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.IdleStrategies;
 import io.unidatum.exchange.runtime.health.NodeHealth;
@@ -110,23 +111,16 @@ final class MemberJournal {
             final BoundedJournalHandler last) {
         final JournalAccess journal =
                 new JournalAccess(List.of(member), driver.aeronDirectoryName(), network.ownHost());
-        final JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last));
         final IdleStrategy idle = IdleStrategies.BACKOFF.create();
-        try {
-            long reached = -1;
-            long reachedNs = System.nanoTime();
+        try (JournalReader reader = new JournalReader(journal.readerContext(JournalPoint.ofSequence(from), last))) {
+            final StallTimer timer = new StallTimer(TIMEOUT_NS, System.nanoTime());
             while (!last.isReached()) {
-                idle.idle(reader.doWork());
-                if (last.sequence() != reached) {
-                    reached = last.sequence();
-                    reachedNs = System.nanoTime();
-                } else if (reader.status().fault() != null || System.nanoTime() - reachedNs > TIMEOUT_NS) {
+                if (reader.status().fault() != null || timer.isStalled(last.sequence(), System.nanoTime())) {
                     throw new UserError("the journal of member " + memberId + " cannot be read beyond sequence "
-                            + Math.max(from, reached) + ": " + reader.status().problem());
+                            + Math.max(from, last.sequence()) + ": " + reader.status().problem());
                 }
+                idle.idle(reader.doWork());
             }
-        } finally {
-            reader.close();
         }
     }
 }
