@@ -13,7 +13,17 @@ import picocli.CommandLine.Unmatched;
 final class DevOnlyCommand extends BaseCommand {
     /** The names of the development commands, in the order in which the help lists them. */
     static final List<String> NAMES = List.of(
-            "run", "logs", "down", "clean", "demo", "replay", "bench", "drill", "decoin-devnet", "prepare", "train-all");
+            "run",
+            "logs",
+            "down",
+            "clean",
+            "demo",
+            "replay",
+            "bench",
+            "drill",
+            "decoin-devnet",
+            "prepare",
+            "train-all");
 
     @Unmatched
     private List<String> arguments;

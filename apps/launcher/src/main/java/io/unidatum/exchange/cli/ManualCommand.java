@@ -1,30 +1,25 @@
 package io.unidatum.exchange.cli;
 
+import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.web.DocsPages;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code exchange manual}: prints the manual, for hosts without a browser. */
 @Command(name = "manual", description = "Prints a page of this version's manual, or one section of it, as Markdown.")
-public final class ManualCommand implements Runnable {
+public final class ManualCommand extends BaseCommand {
     @Parameters(
             paramLabel = "PAGE[#SECTION]",
             defaultValue = "index",
             description = "Such as 'rest-api', 'rest-api#authentication' or 'errors#IN_DOUBT'; 'index' lists all pages")
     private String address;
 
-    @Spec
-    private CommandSpec spec;
-
     @Override
-    public void run() {
+    public Integer call() {
         // Accept addresses copied from an error message, a URL or a repository path.
         final String[] parts =
                 address.replaceFirst("^(.*/)?docs/([a-z]+/)?", "").split("#", 2);
@@ -37,9 +32,9 @@ public final class ManualCommand implements Runnable {
         if (lines.isEmpty()) {
             throw new UserError("'" + name + "' has no section '" + parts[1] + "': leave it out to see the whole page");
         }
-        final PrintWriter out = spec.commandLine().getOut();
-        lines.forEach(out::println);
-        out.flush();
+        lines.forEach(out()::println);
+        out().flush();
+        return 0;
     }
 
     /** Returns the section under a heading, or the table rows for an error code or alert. */

@@ -71,16 +71,6 @@ public final class SettingTable {
         public Optional<String> defaultText() {
             return Optional.ofNullable(setting.defaultText());
         }
-
-        /** Describes the allowed values as a phrase that follows "must be". */
-        public String allowed() {
-            return setting.allowed();
-        }
-
-        /** Returns the one-line description of the setting. */
-        public String description() {
-            return setting.description();
-        }
     }
 
     /** Collects the settings of all commands, in the order of the commands and their options. */
@@ -152,8 +142,8 @@ public final class SettingTable {
                     .formatted(
                             entry.name(),
                             entry.defaultText().map(text -> "`" + text + "`").orElse(""),
-                            entry.allowed(),
-                            entry.description().replace("|", "\\|")));
+                            entry.setting().allowed(),
+                            entry.setting().description().replace("|", "\\|")));
             if (hasOthers) {
                 out.append(entry.commands().stream()
                         .filter(command -> !common.contains(command))
@@ -167,7 +157,7 @@ public final class SettingTable {
     public String example() {
         final StringBuilder out = new StringBuilder(EXAMPLE_HEAD);
         for (final Entry entry : entries) {
-            out.append("\n# ").append(entry.description()).append('\n');
+            out.append("\n# ").append(entry.setting().description()).append('\n');
             out.append('#')
                     .append(entry.name())
                     .append('=')

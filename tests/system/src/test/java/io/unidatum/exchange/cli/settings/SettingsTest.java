@@ -107,7 +107,7 @@ class SettingsTest {
         final SettingTable table = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())));
 
         for (final SettingTable.Entry entry : table.entries()) {
-            if (entry.allowed().contains(" from ")) {
+            if (entry.setting().allowed().contains(" from ")) {
                 for (final String wrong : List.of("x", "-1", "99999999999999999999", "1.5", "1 000")) {
                     assertThatThrownBy(() -> entry.setting().parse(wrong))
                             .as(entry.name() + "=" + wrong)

@@ -117,7 +117,8 @@ final class MemberJournal {
             while (!last.isReached()) {
                 if (reader.status().fault() != null || timer.isStalled(last.sequence(), System.nanoTime())) {
                     throw new UserError("the journal of member " + memberId + " cannot be read beyond sequence "
-                            + Math.max(from, last.sequence()) + ": " + reader.status().problem());
+                            + Math.max(from, last.sequence()) + ": "
+                            + reader.status().problem());
                 }
                 idle.idle(reader.doWork());
             }

@@ -32,13 +32,7 @@ public final class MetricsPage {
 
     /** The sum of a metric's samples; NaN if there is none. */
     public double sum(final String name) {
-        final double[] values =
-                samples(name).stream().mapToDouble(Sample::value).toArray();
-        double sum = values.length == 0 ? Double.NaN : 0;
-        for (final double value : values) {
-            sum += value;
-        }
-        return sum;
+        return samples(name).stream().map(Sample::value).reduce(Double::sum).orElse(Double.NaN);
     }
 
     /**

@@ -52,9 +52,6 @@ public final class ProveSettlementCommand extends BaseCommand implements UsesRun
     @Option(names = "--verify", description = "Recompute the proof and look the transfers up on the DeCoin node")
     private boolean verify;
 
-    /** Creates the command; picocli injects its options. */
-    public ProveSettlementCommand() {}
-
     @Override
     public Integer call() throws JsonProcessingException {
         final String host = network.bindHost.equals("0.0.0.0") ? "127.0.0.1" : network.bindHost;

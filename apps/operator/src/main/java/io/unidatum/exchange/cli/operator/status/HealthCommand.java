@@ -61,9 +61,6 @@ public final class HealthCommand extends DataCommand implements UsesRunningSetti
                             + "gateway-1 and so on")
     private String process;
 
-    /** Creates the command; picocli injects its options. */
-    public HealthCommand() {}
-
     @Override
     public Integer call() {
         final String host = network.connectHost();

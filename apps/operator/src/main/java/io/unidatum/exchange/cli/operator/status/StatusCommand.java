@@ -73,9 +73,6 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
     @Mixin
     private BackupStatusSettings backupStatus;
 
-    /** Creates the command; picocli injects its options. */
-    public StatusCommand() {}
-
     @Override
     public Integer call() {
         final PrintWriter out = out();
