@@ -29,12 +29,9 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Handles orders over WebSocket. Resolves the caller and target, then delegates to the service that REST uses. */
 final class OrderMessages {
-    private static final Logger LOGGER = LoggerFactory.getLogger(OrderMessages.class);
     private static final String TIMESTAMP = "timestamp";
 
     private final OrderService orders;
@@ -123,7 +120,7 @@ final class OrderMessages {
             if (failure == null) {
                 connection.send(text(known, id));
             } else {
-                connection.sendError(error(failure), id);
+                connection.sendError(Failures.errorOrLog(failure, "order_message_failed"), id);
             }
         }));
     }
@@ -221,14 +218,5 @@ final class OrderMessages {
         }
         json.set("result", response.json());
         return json;
-    }
-
-    private static ApiError error(final Throwable failure) {
-        final Throwable cause = Failures.cause(failure);
-        if (cause instanceof ApiException ex) {
-            return ex.error();
-        }
-        LOGGER.error("event=order_message_failed", cause);
-        return ApiError.INTERNAL;
     }
 }

@@ -23,8 +23,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import quickfix.Message;
 
 /**
@@ -34,8 +32,6 @@ import quickfix.Message;
 final class OrderSession {
     static final ApiError ID_IN_USE =
             new ApiError(409, "DUPLICATE_CLIENT_ORDER_ID", "another open order has this id: choose another");
-
-    private static final Logger LOGGER = LoggerFactory.getLogger(OrderSession.class);
 
     private static final int MAX_LOOKUPS = 16;
     private static final ApiError CANNOT_REPORT = new ApiError(
@@ -225,8 +221,8 @@ final class OrderSession {
             final int number, final Supplier<CompletableFuture<T>> request, final BiConsumer<T, ApiError> response) {
         client.markPending(number);
         final Runnable task = () -> Failures.attempt(request)
-                .whenComplete((result, failure) ->
-                        client.execute(() -> response.accept(result, failure == null ? null : errorOf(failure))));
+                .whenComplete((result, failure) -> client.execute(() -> response.accept(
+                        result, failure == null ? null : Failures.errorOrLog(failure, "fix_request_failed"))));
         if (isReady) {
             task.run();
         } else {
@@ -293,15 +289,6 @@ final class OrderSession {
 
     long clusterTimeNs() {
         return parts.core().entry().clusterTimeNs();
-    }
-
-    private static ApiError errorOf(final Throwable failure) {
-        final ApiError error = Failures.errorOr(failure, null);
-        if (error == null) {
-            LOGGER.error("event=fix_request_failed", failure);
-            return ApiError.INTERNAL;
-        }
-        return error;
     }
 
     private void onExecution(final Execution execution) {
