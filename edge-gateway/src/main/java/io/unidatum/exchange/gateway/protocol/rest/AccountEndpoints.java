@@ -96,8 +96,7 @@ record AccountEndpoints(Core core, OrderService orders) {
     }
 
     CompletableFuture<Reply> protect(final ApiRequest request) {
-        return orders.protect(request.origin(Access.TRADE), request.json())
-                .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
+        return orders.protect(request.origin(Access.TRADE), request.json()).thenApply(Reply::of);
     }
 
     /**

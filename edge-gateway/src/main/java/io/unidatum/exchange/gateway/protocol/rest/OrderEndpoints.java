@@ -21,7 +21,7 @@ record OrderEndpoints(Core core, OrderService orders) {
     private static final int MAX_LIMIT = 500;
 
     CompletableFuture<Reply> place(final ApiRequest request) {
-        return reply(orders.place(request.origin(Access.TRADE), request.json()));
+        return orders.place(request.origin(Access.TRADE), request.json()).thenApply(Reply::of);
     }
 
     CompletableFuture<Reply> test(final ApiRequest request) {
@@ -30,11 +30,11 @@ record OrderEndpoints(Core core, OrderService orders) {
     }
 
     CompletableFuture<Reply> placeOco(final ApiRequest request) {
-        return reply(orders.placeOco(request.origin(Access.TRADE), request.json()));
+        return orders.placeOco(request.origin(Access.TRADE), request.json()).thenApply(Reply::of);
     }
 
     CompletableFuture<Reply> batch(final ApiRequest request) {
-        return reply(orders.batch(request.origin(Access.CANCEL), request.json()));
+        return orders.batch(request.origin(Access.CANCEL), request.json()).thenApply(Reply::of);
     }
 
     CompletableFuture<Reply> cancel(final ApiRequest request) {
@@ -42,7 +42,8 @@ record OrderEndpoints(Core core, OrderService orders) {
     }
 
     private CompletableFuture<Reply> cancel(final ApiRequest request, final OrderRef target) {
-        return reply(orders.cancel(request.origin(Access.CANCEL), target, request.query("symbol")));
+        return orders.cancel(request.origin(Access.CANCEL), target, request.query("symbol"))
+                .thenApply(Reply::of);
     }
 
     /** Cancels the order named in the query, or all orders that match its filters. */
@@ -73,7 +74,8 @@ record OrderEndpoints(Core core, OrderService orders) {
                     "name the orders: /api/v1/orders/{id}, ?order_id=, ?client_order_id=, ?symbol= and/or "
                             + "?side=, or ?all=true");
         }
-        return reply(orders.cancelMany(request.origin(Access.CANCEL), symbol, side, request.flag("firm")));
+        return orders.cancelMany(request.origin(Access.CANCEL), symbol, side, request.flag("firm"))
+                .thenApply(Reply::of);
     }
 
     CompletableFuture<Reply> amend(final ApiRequest request) {
@@ -89,11 +91,8 @@ record OrderEndpoints(Core core, OrderService orders) {
     }
 
     private CompletableFuture<Reply> amend(final ApiRequest request, final OrderRef target) {
-        return reply(orders.amend(request.origin(Access.TRADE), target, request.json()));
-    }
-
-    private static CompletableFuture<Reply> reply(final CompletableFuture<OrderService.Response> response) {
-        return response.thenApply(known -> new Reply(known.status(), known.json(), known.replayed(), 0));
+        return orders.amend(request.origin(Access.TRADE), target, request.json())
+                .thenApply(Reply::of);
     }
 
     CompletableFuture<Reply> get(final ApiRequest request) {

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.unidatum.exchange.gateway.protocol.json.OrderService;
 
 /**
  * A REST response.
@@ -12,6 +13,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 public record Reply(int status, JsonNode body, boolean replayed, int retryAfterSeconds, Download download) {
     public Reply(final int status, final JsonNode body, final boolean replayed, final int retryAfterSeconds) {
         this(status, body, replayed, retryAfterSeconds, null);
+    }
+
+    static Reply of(final OrderService.Response response) {
+        return new Reply(response.status(), response.json(), response.replayed(), 0);
     }
 
     static Reply download(final Download file) {

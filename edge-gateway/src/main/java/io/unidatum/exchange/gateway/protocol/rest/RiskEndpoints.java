@@ -78,8 +78,7 @@ record RiskEndpoints(Core core, OrderService orders) {
     }
 
     private CompletableFuture<Reply> quote(final CommandOrigin origin, final QuoteRequest quote) {
-        return orders.quote(origin, quote)
-                .thenApply(response -> new Reply(response.status(), response.json(), response.replayed(), 0));
+        return orders.quote(origin, quote).thenApply(Reply::of);
     }
 
     CompletableFuture<Reply> quotes(final ApiRequest request) {
