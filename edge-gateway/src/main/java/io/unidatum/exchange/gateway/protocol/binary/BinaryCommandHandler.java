@@ -99,7 +99,7 @@ final class BinaryCommandHandler {
                     case BACK_PRESSURED -> RejectCode.OVERLOADED;
                     case IN_DOUBT -> RejectCode.IN_DOUBT;
                 };
-        session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
+        response.reject(code, RejectTexts.of(code));
     }
 
     /** Coalesces an account's consecutive outcomes, and passes only their highest sequence to the read model. */
@@ -178,14 +178,13 @@ final class BinaryCommandHandler {
      * every client knows the reason.
      */
     private static boolean sendAsReject(final PendingResponse response, final RejectReason reason) {
-        final BinarySession session = response.session;
         if (reason == RejectReason.ORDER_TOO_SMALL) {
-            session.rejectTooSmall(response.templateId, response.requestIdHigh, response.requestIdLow);
+            response.reject(RejectCode.COMMAND_NOT_ALLOWED, RejectTexts.ORDER_TOO_SMALL);
         } else if (RejectMemory.isCapacity(reason)) {
-            session.rejectForCapacity(reason, response.templateId, response.requestIdHigh, response.requestIdLow);
+            response.reject(RejectCode.OVERLOADED, RejectTexts.ofCapacity(reason));
         } else if (reason == RejectReason.PASSED_OVER || reason == RejectReason.IN_DOUBT) {
             final RejectCode code = reason == RejectReason.IN_DOUBT ? RejectCode.IN_DOUBT : RejectCode.OVERLOADED;
-            session.reject(code, response.templateId, response.requestIdHigh, response.requestIdLow);
+            response.reject(code, RejectTexts.of(code));
         } else {
             return false;
         }

@@ -8,7 +8,6 @@ import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
 import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.LogonDecoder;
 import io.unidatum.exchange.sbe.session.LogoutReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
@@ -223,20 +222,6 @@ final class BinarySession {
 
     void reject(final RejectCode code, final int templateId, final long requestIdHigh, final long requestIdLow) {
         reject(code, templateId, requestIdHigh, requestIdLow, RejectTexts.of(code));
-    }
-
-    /**
-     * Rejects a command because the exchange is at capacity. The reason is sent as the text of a Reject message,
-     * because older clients cannot decode it in a command outcome.
-     */
-    void rejectForCapacity(
-            final RejectReason reason, final int templateId, final long requestIdHigh, final long requestIdLow) {
-        reject(RejectCode.OVERLOADED, templateId, requestIdHigh, requestIdLow, RejectTexts.ofCapacity(reason));
-    }
-
-    /** Rejects an order below the minimum value. */
-    void rejectTooSmall(final int templateId, final long requestIdHigh, final long requestIdLow) {
-        reject(RejectCode.COMMAND_NOT_ALLOWED, templateId, requestIdHigh, requestIdLow, RejectTexts.ORDER_TOO_SMALL);
     }
 
     void refuse(final RejectCode code, final int templateId, final String text) {

@@ -10,6 +10,7 @@ import io.unidatum.exchange.sbe.order.CommandOutcomeEncoder;
 import io.unidatum.exchange.sbe.order.FirmMassCancelEncoder;
 import io.unidatum.exchange.sbe.order.MassCancelEncoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
+import io.unidatum.exchange.sbe.session.RejectCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -54,6 +55,11 @@ final class PendingResponse implements CommandListener {
     /** Returns the outcome in the frame. */
     CommandOutcomeDecoder outcome() {
         return outcome;
+    }
+
+    /** Answers the command with a Reject instead of an outcome. */
+    void reject(final RejectCode code, final String text) {
+        session.reject(code, templateId, requestIdHigh, requestIdLow, text);
     }
 
     @Override
