@@ -20,22 +20,18 @@ import quickfix.field.Text;
 final class UnsequencedLogout {
     private UnsequencedLogout() {}
 
-    /** Returns the encoded message. {@code logon} is null if none was received. */
+    /** Returns the encoded message. */
     static String text(final Message logon, final String reason) {
         final Message logout = FixValues.message(MsgType.LOGOUT);
         final Message.Header header = logout.getHeader();
         header.setString(BeginString.FIELD, "FIX.4.4");
         header.setString(SenderCompID.FIELD, FixLogonCheck.COMP_ID);
-        header.setString(TargetCompID.FIELD, client(logon));
+        header.setString(
+                TargetCompID.FIELD,
+                logon.getHeader().getOptionalString(SenderCompID.FIELD).orElse("?"));
         header.setInt(MsgSeqNum.FIELD, 0);
         header.setUtcTimeStamp(SendingTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), UtcTimestampPrecision.MILLIS);
         logout.setString(Text.FIELD, reason);
         return logout.toString();
-    }
-
-    private static String client(final Message logon) {
-        return logon == null
-                ? "?"
-                : logon.getHeader().getOptionalString(SenderCompID.FIELD).orElse("?");
     }
 }
