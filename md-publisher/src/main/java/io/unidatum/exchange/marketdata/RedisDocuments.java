@@ -163,8 +163,7 @@ final class RedisDocuments {
     }
 
     static String time(final long timeNs) {
-        return TIME.format(Instant.ofEpochSecond(
-                Math.floorDiv(timeNs, NANOS_PER_SECOND), Math.floorMod(timeNs, NANOS_PER_SECOND)));
+        return TIME.format(Instant.ofEpochSecond(0, timeNs));
     }
 
     private static String volume(final BigInteger units) {

@@ -2,8 +2,7 @@ package io.unidatum.exchange.marketdata;
 
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.async.RedisAsyncCommands;
-import java.security.SecureRandom;
-import java.util.HexFormat;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,12 +11,9 @@ import java.util.concurrent.TimeUnit;
  * publisher that was replaced while it was paused. Each connection has its own random id. Not thread safe.
  */
 final class RedisLease {
-    private static final int NAME_BYTES = 12;
-    private static final SecureRandom RANDOM = new SecureRandom();
-
     private final RedisAsyncCommands<String, String> commands;
     private final long lengthMs;
-    private final String name;
+    private final String name = UUID.randomUUID().toString();
     private long writtenSequence = -1;
     private int order;
     private long sinceNs;
@@ -25,9 +21,6 @@ final class RedisLease {
     RedisLease(final RedisAsyncCommands<String, String> commands, final long lengthMs) {
         this.commands = commands;
         this.lengthMs = lengthMs;
-        final byte[] random = new byte[NAME_BYTES];
-        RANDOM.nextBytes(random);
-        name = HexFormat.of().formatHex(random);
     }
 
     /**
