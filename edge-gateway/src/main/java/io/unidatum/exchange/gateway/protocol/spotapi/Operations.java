@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.IdempotentOrders;
 import io.unidatum.exchange.gateway.core.orders.OrderEntry;
+import io.unidatum.exchange.gateway.core.orders.OrderListRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -84,29 +85,22 @@ public final class Operations {
     }
 
     private void addLists(final SpotOrderLists lists) {
-        add(
-                "POST",
-                "orderList/oco",
-                "orderList.place.oco",
-                Access.TRADE,
-                request -> lists.place(request, NewLists::oco));
-        add(
-                "POST",
-                "orderList/oto",
-                "orderList.place.oto",
-                Access.TRADE,
-                request -> lists.place(request, NewLists::oto));
-        add(
-                "POST",
-                "orderList/otoco",
-                "orderList.place.otoco",
-                Access.TRADE,
-                request -> lists.place(request, NewLists::otoco));
-        add("POST", "order/oco", "orderList.place", Access.TRADE, request -> lists.place(request, NewLists::oldOco));
+        addPlacing("orderList/oco", "orderList.place.oco", lists, NewLists::oco);
+        addPlacing("orderList/oto", "orderList.place.oto", lists, NewLists::oto);
+        addPlacing("orderList/otoco", "orderList.place.otoco", lists, NewLists::otoco);
+        addPlacing("order/oco", "orderList.place", lists, NewLists::oldOco);
         add("DELETE", "orderList", "orderList.cancel", Access.CANCEL, lists::cancel);
         add("GET", "orderList", "orderList.status", Access.READ, lists::find);
         add("GET", "openOrderList", "openOrderLists.status", Access.READ, lists::open);
         add("GET", "allOrderList", "allOrderLists", Access.READ, lists::all);
+    }
+
+    private void addPlacing(
+            final String path,
+            final String method,
+            final SpotOrderLists lists,
+            final Function<NewLists, OrderListRequest> reader) {
+        add("POST", path, method, Access.TRADE, request -> lists.place(request, reader));
     }
 
     private void addAccount(final Accounts accounts, final SpotOrderQueries orders) {
