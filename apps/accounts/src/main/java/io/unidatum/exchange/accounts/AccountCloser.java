@@ -1,7 +1,6 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
-import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -43,11 +42,6 @@ record AccountCloser(PeopleDatabase database, KeyCommands commands, Firms firms,
     FirmFunds funds(final Person person) {
         firms.awaitLedger();
         return database.run(connection -> FirmFunds.read(connection, person.account()));
-    }
-
-    /** Whether a refusal of {@link #close} is due to a block, and so lasts only as long as that. */
-    static boolean isHeldUp(final RequestRefusal refusal) {
-        return refusal.code().equals(RejectReason.ACCOUNT_BLOCKED.name());
     }
 
     private FirmFunds requireClosable(final Person person, final FundAmounts dust) {

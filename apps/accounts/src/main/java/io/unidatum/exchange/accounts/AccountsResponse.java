@@ -31,9 +31,8 @@ final class AccountsResponse {
 
     /** Adds a session for the gateway to issue to the client. */
     AccountsResponse with(final People.NewSession session) {
-        put(session.key());
         envelope.put("token", session.token());
-        return this;
+        return with(session.key());
     }
 
     /** Adds the token that identifies the client's device at later logins. */
@@ -44,16 +43,12 @@ final class AccountsResponse {
 
     /** Adds an API key whose secret the gateway derives and returns to the client. */
     AccountsResponse with(final KeyTerms key) {
-        put(key);
-        return this;
-    }
-
-    private void put(final KeyTerms key) {
         envelope.put("key_id", Long.toString(key.id()));
         envelope.put("generation", key.generation());
         if (key.expiresAt() != null) {
             envelope.put("expires_at", key.expiresAt().toEpochMilli());
         }
+        return this;
     }
 
     Map<String, Object> envelope() {

@@ -172,16 +172,6 @@ final class KeyCommands {
                 "the exchange cannot do this right now, and nothing was changed: try again in a moment");
     }
 
-    /** Whether a request failed because the cluster has no room for another key. */
-    static boolean lacksRoomForKey(final RequestRefusal refusal) {
-        return refusal.code().equals(RejectReason.API_KEY_CAPACITY.name());
-    }
-
-    /** Whether a request failed because the cluster has already had a key with this id and generation. */
-    static boolean isRevokedAlready(final RequestRefusal refusal) {
-        return refusal.code().equals(RejectReason.API_KEY_REVOKED.name());
-    }
-
     private static void require(final RejectReason reason) {
         if (reason == RejectReason.API_KEY_REVOKED) {
             throw new RequestRefusal(409, reason.name(), "the new key has been revoked meanwhile: try again");

@@ -2,7 +2,6 @@ package io.unidatum.exchange.accounts;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Base64;
 import java.util.Locale;
@@ -30,7 +29,6 @@ public final class Passwords {
             Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d{1,7}),t=(\\d{1,2}),p=(\\d)\\$([^$]+)\\$([^$]+)");
 
     private final int memoryKb;
-    private final SecureRandom random = new SecureRandom();
     /** Limits concurrent hashing, because each hash occupies a core and its full memory cost. */
     private final Semaphore permits = new Semaphore(2);
 
@@ -78,8 +76,7 @@ public final class Passwords {
 
     /** Hashes a password with a random salt and returns the result in the PHC string format. */
     public String hash(final String password) {
-        final byte[] salt = new byte[SALT_BYTES];
-        random.nextBytes(salt);
+        final byte[] salt = Tokens.randomBytes(SALT_BYTES);
         final byte[] hash = hash(password, salt);
         final Base64.Encoder encoder = Base64.getEncoder().withoutPadding();
         return "$argon2id$v=19$m=" + memoryKb + ",t=" + PASSES + ",p=" + LANES + "$" + encoder.encodeToString(salt)

@@ -2,7 +2,6 @@ package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ final class RecoveryCodes {
     private static final int SALT_BYTES = 16;
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
 
-    private final SecureRandom random = new SecureRandom();
     private final Passwords passwords;
 
     RecoveryCodes(final Passwords passwords) {
@@ -34,8 +32,7 @@ final class RecoveryCodes {
             throws SQLException {
         Sql.change(connection, "DELETE FROM recovery_code WHERE person_id = ?", person.id());
         // The codes share one salt, so that a lookup needs only one hash.
-        final byte[] salt = new byte[SALT_BYTES];
-        random.nextBytes(salt);
+        final byte[] salt = Tokens.randomBytes(SALT_BYTES);
         final List<String> codes = derive(request, salt);
         for (final String code : codes) {
             Sql.change(

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.accounts;
 
+import io.unidatum.exchange.sbe.order.RejectReason;
+
 /** Rejects a request with an HTTP status and an error code. This is an expected outcome, so it has no stack trace. */
 public final class RequestRefusal extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -26,5 +28,10 @@ public final class RequestRefusal extends RuntimeException {
     /** The stable, machine-readable error code. */
     public String code() {
         return code;
+    }
+
+    /** Whether this passes on the cluster's rejection for the given reason. */
+    boolean isFor(final RejectReason reason) {
+        return code.equals(reason.name());
     }
 }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.runtime.postgres.Sql;
-import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,7 +15,6 @@ final class SecondFactors {
     private static final int MAX_ATTEMPTS = 5;
     private static final Duration LIMIT_WINDOW = Duration.ofMinutes(15);
 
-    private final SecureRandom random = new SecureRandom();
     private final String issuer;
     private final RecoveryCodes recoveryCodes;
     private final PeopleDatabase database;
@@ -38,8 +36,7 @@ final class SecondFactors {
 
     /** Starts enrolment and returns the secret in Base32. The secret stays pending until a code confirms it. */
     String begin(final Person person) {
-        final byte[] secret = new byte[OneTimeCodes.SECRET_BYTES];
-        random.nextBytes(secret);
+        final byte[] secret = Tokens.randomBytes(OneTimeCodes.SECRET_BYTES);
         database.change("UPDATE person SET totp_pending = ? WHERE person_id = ?", secret, person.id());
         return OneTimeCodes.base32(secret);
     }

@@ -3,6 +3,7 @@ package io.unidatum.exchange.accounts;
 import io.unidatum.exchange.accounts.SupportRequests.Kind;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -223,8 +224,8 @@ final class SupportWorker implements AutoCloseable {
             if (ex.status() >= 500) {
                 throw ex;
             }
-            if (AccountCloser.isHeldUp(ex)) {
-                // The request stays open, and its claim makes it due again in a minute.
+            if (ex.isFor(RejectReason.ACCOUNT_BLOCKED)) {
+                // A block may end. The request stays open, and its claim makes it due again in a minute.
                 return true;
             }
             result = ex.getMessage();

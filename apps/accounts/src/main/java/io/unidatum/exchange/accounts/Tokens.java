@@ -13,9 +13,13 @@ final class Tokens {
     private Tokens() {}
 
     static String random() {
-        final byte[] bytes = new byte[BYTES];
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(randomBytes(BYTES));
+    }
+
+    static byte[] randomBytes(final int length) {
+        final byte[] bytes = new byte[length];
         RANDOM.nextBytes(bytes);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        return bytes;
     }
 
     /** Hashes a token with SHA-256. Tokens have enough entropy that a slow hash is unnecessary. */

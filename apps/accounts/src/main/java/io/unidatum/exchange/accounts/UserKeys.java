@@ -2,6 +2,7 @@ package io.unidatum.exchange.accounts;
 
 import io.unidatum.exchange.protocol.SpendingLimit;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -87,7 +88,7 @@ final class UserKeys {
         try {
             return create(person, request, null);
         } catch (final RequestRefusal ex) {
-            if (!KeyCommands.lacksRoomForKey(ex)) {
+            if (!ex.isFor(RejectReason.API_KEY_CAPACITY)) {
                 throw ex;
             }
             final Listed oldest = list(person).stream()
@@ -171,7 +172,7 @@ final class UserKeys {
         try {
             return create(person, request, stopToken, true);
         } catch (final RequestRefusal ex) {
-            if (!KeyCommands.isRevokedAlready(ex)) {
+            if (!ex.isFor(RejectReason.API_KEY_REVOKED)) {
                 throw ex;
             }
             return create(person, request, stopToken, false);
@@ -218,14 +219,14 @@ final class UserKeys {
             commands.set(key, true);
             requireSamePassword(person);
         } catch (final RequestRefusal ex) {
-            if (KeyCommands.lacksRoomForKey(ex)) {
+            if (ex.isFor(RejectReason.API_KEY_CAPACITY)) {
                 // The cluster never stored this key. Delete its row, so that later requests reuse the id of a key that
                 // the cluster does store, which needs no additional capacity.
                 database.change("DELETE FROM market_key WHERE key_id = ?", key.id());
             } else {
                 revoke(key);
             }
-            if (KeyCommands.isRevokedAlready(ex)) {
+            if (ex.isFor(RejectReason.API_KEY_REVOKED)) {
                 // The id would be refused again, and its row holds the token that the next attempt needs.
                 database.change(
                         "DELETE FROM market_key WHERE key_id = ? AND generation = ?", key.id(), key.generation());

@@ -43,7 +43,8 @@ record WithdrawalConfirmations(PeopleDatabase database, People people, FactorChe
         final String terms = request.body().path("terms").asText();
         if (!claim(person, id, terms)) {
             // A gateway of version 0.6.0 does not look for the first attempt, and could pay it again.
-            if (!request.body().path("is_looked_up").asBoolean() || !isConfirmed(person, id, terms)) {
+            if (!request.body().path("is_looked_up").asBoolean()
+                    || !database.is(IS_CONFIRMED, person.id(), id, terms)) {
                 throw busy();
             }
             return AccountsResponse.of(Map.of());
@@ -69,10 +70,6 @@ record WithdrawalConfirmations(PeopleDatabase database, People people, FactorChe
             Sql.change(connection, "DELETE FROM withdrawal_confirmation WHERE expires_at < now()");
             return Sql.change(connection, CLAIM, person.id(), id, terms) == 1;
         });
-    }
-
-    private boolean isConfirmed(final Person person, final UUID id, final String terms) {
-        return database.run(connection -> Sql.is(connection, IS_CONFIRMED, person.id(), id, terms));
     }
 
     private static RequestRefusal busy() {
