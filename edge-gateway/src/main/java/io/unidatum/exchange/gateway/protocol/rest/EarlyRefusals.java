@@ -33,28 +33,12 @@ import io.vertx.core.net.SocketAddress;
  * and the response is the one that {@link RestVerticle} would send. These refusals are counted in the metrics, but
  * neither traced nor logged. Thread safe.
  */
-final class EarlyRefusals {
+record EarlyRefusals(Authenticator authenticator, OrderRateLimit rateLimit, RestLoad load, RequestMetrics metrics) {
     private static final String PATH = "/api/v1/orders";
     private static final ApiError ERROR = OrderAdmission.OVERLOAD.error();
     private static final String ID_PLACEHOLDER = "REQUEST-ID";
     private static final String[] BODY_AROUND_ID =
             Json.text(ERROR.toJson(ID_PLACEHOLDER)).split(ID_PLACEHOLDER);
-
-    private final Authenticator authenticator;
-    private final OrderRateLimit rateLimit;
-    private final RestLoad load;
-    private final RequestMetrics metrics;
-
-    EarlyRefusals(
-            final Authenticator authenticator,
-            final OrderRateLimit rateLimit,
-            final RestLoad load,
-            final RequestMetrics metrics) {
-        this.authenticator = authenticator;
-        this.rateLimit = rateLimit;
-        this.load = load;
-        this.metrics = metrics;
-    }
 
     /** Whether a request with these headers may be an excess order that needs no special treatment. */
     boolean isCandidate(final HttpRequest request) {

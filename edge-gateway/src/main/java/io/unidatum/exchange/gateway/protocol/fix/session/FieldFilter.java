@@ -13,17 +13,11 @@ import quickfix.field.SessionRejectReason;
  * Removes the {@link DescriptiveFields} from a message before it is parsed, so that neither their place nor their value
  * can make a request fail. The port's dictionary then refuses every remaining field that it does not have. Thread safe.
  */
-final class FieldFilter {
+record FieldFilter(DataDictionary dictionary) {
     private static final char SOH = '\u0001';
     private static final int CHECKSUM_LENGTH = "10=000|".length();
     private static final int CHECKSUM_MODULUS = 256;
     private static final int DECIMAL = 10;
-
-    private final DataDictionary dictionary;
-
-    FieldFilter(final DataDictionary dictionary) {
-        this.dictionary = dictionary;
-    }
 
     /**
      * Filters a message from {@link MessageFrames}. The CheckSum stays right or wrong as it was. BodyLength is not

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
  * off the previous owner's writes. A takeover is a single SQL statement that repeats the checks. A paused gateway
  * therefore holds no lock, and cannot act on stale reads. Methods block. Thread safe.
  */
-final class SessionOwnership {
+record SessionOwnership(DataSource pool, int maxSessionsPerFirm) {
     private static final int MAX_ATTEMPTS = 3;
 
     /**
@@ -70,9 +70,6 @@ final class SessionOwnership {
 
     private static final String NOTES = "SELECT name, value FROM fix.note WHERE session_id = ?";
 
-    private final DataSource pool;
-    private final int maxSessionsPerFirm;
-
     /** Tells a resumed session from a newly created one. */
     enum Origin {
         RESUMED,
@@ -101,11 +98,6 @@ final class SessionOwnership {
     }
 
     private record Stored(long sessionId, boolean isLatest, int expectedNumber, int nextOut) {}
-
-    SessionOwnership(final DataSource pool, final int maxSessionsPerFirm) {
-        this.pool = pool;
-        this.maxSessionsPerFirm = maxSessionsPerFirm;
-    }
 
     /** Takes a session over or creates it. A refused claim has changed nothing. */
     Owned acquire(final Claim claim, final FirstPosition firstPosition) throws SQLException, FixLogonCheck.Refused {
