@@ -59,6 +59,7 @@ final class FixPorts {
                         ctx.neighbours.postgresUser,
                         ctx.neighbours.postgresPassword,
                         "edge-gateway-fix"),
+                views.readModel()::isVersionServed,
                 ctx.fix,
                 ctx.nanoClock,
                 core.entry()::clusterTimeNs,

@@ -35,6 +35,7 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -91,20 +92,21 @@ final class RestApi {
                 networks,
                 new WithdrawalGuard(accounts),
                 new HealthEndpoint(monitor::report, ctx.tls.isPresent()),
-                webhooks(keys, networks),
+                webhooks(keys, networks, core.readModel()::isVersionServed),
                 other);
     }
 
-    private WebhookEndpoints webhooks(final ApiKeyDirectory keys, final KnownNetworks networks) {
+    private WebhookEndpoints webhooks(
+            final ApiKeyDirectory keys, final KnownNetworks networks, final BooleanSupplier isVersionServed) {
         if (ctx.webhookSecret.isEmpty()) {
             return WebhookEndpoints.OFF;
         }
         final WebhookSecrets secrets = new WebhookSecrets(ctx.apiMasterSecret, ctx.oldApiMasterSecret);
         // Use separate pools, so that a flood of customer requests cannot delay deliveries.
-        final WebhookDatabase customers =
-                parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-webhooks", monitor::isLedgerHistoryLost));
-        final WebhookDatabase senders =
-                parts.keep(new WebhookDatabase(ctx.neighbours, "gateway-deliveries", monitor::isLedgerHistoryLost));
+        final WebhookDatabase customers = parts.keep(
+                new WebhookDatabase(ctx.neighbours, "gateway-webhooks", isVersionServed, monitor::isLedgerHistoryLost));
+        final WebhookDatabase senders = parts.keep(new WebhookDatabase(
+                ctx.neighbours, "gateway-deliveries", isVersionServed, monitor::isLedgerHistoryLost));
         return new WebhookEndpoints(
                 new Webhooks(customers, secrets),
                 new Deliveries(senders, secrets, keys, networks::now, ctx.testAccounts),

@@ -85,7 +85,7 @@ public final class NetworkWatch implements Agent {
     private long completed;
     private boolean hasNews;
     private volatile Term paymentsRecoveredIn;
-    private volatile NetworkHealth health = NetworkHealth.of(Diagnosis.down("PostgreSQL is not there yet"));
+    private volatile NetworkHealth health = NetworkHealth.of(Diagnosis.down("the ledger is not ready yet"));
 
     NetworkWatch(final NetworkSettings settings, final CustodyContext context) {
         this.settings = settings;

@@ -45,7 +45,7 @@ public final class Settlement implements LedgerCompanion {
     @Override
     public SettlementHealth health() {
         if (agent == null) {
-            return SettlementHealth.waiting("PostgreSQL is not available yet");
+            return SettlementHealth.waiting("the ledger is not ready yet");
         }
         final SettlementHealth reported = agent.health();
         return reported.with(watchdog.check(reported.diagnosis()));

@@ -93,8 +93,9 @@ public final class AccountsService implements AutoCloseable {
         final boolean isConnected = client.status().connected();
         final boolean hasDatabase = database.isReady() && !database.isLost();
         final String clusterProblem = isConnected ? null : "it has no session with the cluster";
-        final String databaseProblem =
-                database.awaitsUpgrade() ? UpgradeWindow.AWAITS_UPGRADE : "PostgreSQL does not answer";
+        final String databaseProblem = database.awaitsUpgrade()
+                ? "it waits for a ledger adapter. If that waits too, " + UpgradeWindow.AWAITS_UPGRADE
+                : "PostgreSQL does not answer";
         return new AccountsHealth(
                 HealthStatus.upOrDegraded(isConnected && hasDatabase),
                 isConnected ? "connected" : String.valueOf(client.status().problem()),

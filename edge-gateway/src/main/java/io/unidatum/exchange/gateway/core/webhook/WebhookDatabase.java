@@ -31,6 +31,7 @@ public final class WebhookDatabase implements AutoCloseable {
     private final DataSource direct;
     private final HikariDataSource pool;
     private final ThreadPoolExecutor threads;
+    private final BooleanSupplier isVersionServed;
     private final BooleanSupplier isHistoryLost;
     private volatile boolean isMigrated;
     private volatile boolean isFailing;
@@ -45,9 +46,15 @@ public final class WebhookDatabase implements AutoCloseable {
      * Creates the pool.
      *
      * @param name the name given to the pool's threads and connections.
+     * @param isVersionServed whether the exchange is known to need no upgrade. No table is migrated before that.
      * @param isHistoryLost whether the ledger's tables hold events that the cluster does not have.
      */
-    public WebhookDatabase(final Neighbours where, final String name, final BooleanSupplier isHistoryLost) {
+    public WebhookDatabase(
+            final Neighbours where,
+            final String name,
+            final BooleanSupplier isVersionServed,
+            final BooleanSupplier isHistoryLost) {
+        this.isVersionServed = isVersionServed;
         this.isHistoryLost = isHistoryLost;
         direct = GatewayPostgres.connectTo(
                 PostgresServers.primaryOnly(where.postgresUrl), where.postgresUser, where.postgresPassword, name);
@@ -61,6 +68,10 @@ public final class WebhookDatabase implements AutoCloseable {
     }
 
     <T> CompletableFuture<T> run(final Work<T> work) {
+        if (!isVersionServed.getAsBoolean()) {
+            return CompletableFuture.failedFuture(
+                    ApiError.unavailable("STARTING", "this gateway is still starting: try again"));
+        }
         if (isHistoryLost.getAsBoolean()) {
             return CompletableFuture.failedFuture(ApiError.historyLost());
         }

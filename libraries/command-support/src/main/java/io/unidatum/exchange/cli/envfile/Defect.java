@@ -5,7 +5,10 @@ public enum Defect {
     NOT_AN_ASSIGNMENT(true, "expected NAME=value, or a comment that begins with #"),
     NOT_UTF_8(true, "the text is not UTF-8: save the file in that encoding"),
     UNCLOSED_QUOTE(true, "the closing quote is missing"),
-    TEXT_AFTER_QUOTE(true, "text follows the closing quote: write a backslash before a quote within a value"),
+    TEXT_AFTER_QUOTE(
+            true,
+            "text follows the closing quote: write a backslash before a quote within a value."
+                    + " For a value that 0.6.0 has used, see 'exchange manual configuration#migrating-a-file'"),
     INVALID_VARIABLE(true, "${ does not begin a valid variable: write $$ for a dollar sign"),
     REQUIRED_VARIABLE(true, "a variable that the value requires is not set"),
     TOO_LONG(true, "the value is too long, or its variables are nested too deeply"),

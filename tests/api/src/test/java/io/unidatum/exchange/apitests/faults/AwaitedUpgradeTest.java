@@ -17,12 +17,15 @@ import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.runtime.Ed25519Key;
+import io.unidatum.exchange.runtime.postgres.Sql;
 import io.unidatum.exchange.sbe.common.Role;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.session.RejectCode;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +39,7 @@ class AwaitedUpgradeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {EncodingVersions.GROUPS - 1, EncodingVersions.MIN_SERVED - 1})
-    void shouldServeNothingUntilTheVersionRises(final int version) throws IOException {
+    void shouldServeNothingUntilTheVersionRises(final int version) throws IOException, SQLException {
         try (Exchange exchange = Exchange.launchOnVersion(version);
                 Books books = new Books(exchange);
                 AccountsService accounts = launchAccounts(exchange, books)) {
@@ -46,21 +49,26 @@ class AwaitedUpgradeTest {
             final EdgeGateway gateway = exchange.startGateway(ctx -> {
                 books.configure(ctx);
                 ctx.binary.port = 0;
+                ctx.fix.port = 0;
             });
             final RestClient rest = new RestClient(gateway.restPort()).as(ACCOUNT);
             final RestClient people = new RestClient(accounts.port());
 
             await().until(() -> rest.get("/health").text("reason"), AWAITS_UPGRADE::equals);
             await().until(() -> exchange.publisher().health().problem(), AWAITS_UPGRADE::equals);
-            await().until(() -> people.get("/health").text("problem"), AWAITS_UPGRADE::equals);
+            await().until(
+                            () -> people.get("/health").text("problem"),
+                            problem -> problem.contains("ledger adapter") && problem.endsWith(AWAITS_UPGRADE));
             assertThat(exchange.publisher().health().state()).isEqualTo("catching_up");
             assertThat(people.get("/health").text("status")).isEqualTo("DEGRADED");
             assertRefusesRequests(rest, apiKey);
             assertRefusesSessions(gateway);
+            assertThat(ownSchemas(books)).isZero();
 
             exchange.commit(TestCommands.setEncodingVersion(EncodingVersions.MIN_SERVED));
 
             rest.awaitReady();
+            await().until(() -> ownSchemas(books) == 2);
             await().until(() -> exchange.publisher().health().state(), "live"::equals);
             await().until(() -> people.get("/health").text("status"), "UP"::equals);
             assertThat(rest.signed(apiKey, "GET", OPEN_ORDERS, null, null)
@@ -93,6 +101,13 @@ class AwaitedUpgradeTest {
             socket.next("welcome");
             socket.send(RestClient.object("'type':'cancel','order_id':1"));
             assertThat(socket.next().toString()).contains("STARTING");
+        }
+    }
+
+    /** Counts the schemas that the gateway and the accounts service migrate themselves. */
+    private static long ownSchemas(final Books books) throws SQLException {
+        try (Connection connection = Books.dataSource(books.postgresUrl()).getConnection()) {
+            return Sql.number(connection, "SELECT count(*) FROM pg_namespace WHERE nspname IN ('fix', 'people')");
         }
     }
 

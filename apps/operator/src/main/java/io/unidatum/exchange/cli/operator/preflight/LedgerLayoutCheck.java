@@ -14,7 +14,8 @@ record LedgerLayoutCheck(Findings findings) {
             final List<String> obstacles = LedgerMigration.obstacles(database);
             obstacles.forEach(obstacle -> findings.fail(
                     LEDGER,
-                    obstacle + " prevents the migration: see 'exchange manual upgrade#your-objects-in-the-database'"));
+                    "it cannot be migrated: " + obstacle
+                            + ". See 'exchange manual upgrade#your-objects-in-the-database'"));
             if (obstacles.isEmpty()) {
                 findings.ok(LEDGER, "nothing prevents its migration");
             }

@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ final class SessionWriter implements AutoCloseable {
 
     private final BlockingQueue<SessionWrite> queue = new ArrayBlockingQueue<>(CAPACITY);
     private final SessionDatabase database;
+    private final BooleanSupplier isVersionServed;
     private final NanoClock clock;
     private final Runnable cleaning;
     private final AtomicLong added = new AtomicLong();
@@ -60,7 +62,12 @@ final class SessionWriter implements AutoCloseable {
     private long cleanedNs = System.nanoTime();
 
     /** Starts the writer thread. {@code cleaning} is called periodically and must not block. */
-    SessionWriter(final SessionDatabase database, final NanoClock clock, final Runnable cleaning) {
+    SessionWriter(
+            final SessionDatabase database,
+            final BooleanSupplier isVersionServed,
+            final NanoClock clock,
+            final Runnable cleaning) {
+        this.isVersionServed = isVersionServed;
         this.database = database;
         this.clock = clock;
         this.cleaning = cleaning;
@@ -140,6 +147,11 @@ final class SessionWriter implements AutoCloseable {
     }
 
     private void migrate() throws InterruptedException {
+        // Until the operator has confirmed an upgrade, the earlier release must still be able to use the tables.
+        if (!isVersionServed.getAsBoolean()) {
+            Thread.sleep(IDLE_MS);
+            return;
+        }
         try {
             database.migrate();
             settle(1);

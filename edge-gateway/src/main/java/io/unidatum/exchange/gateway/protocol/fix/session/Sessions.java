@@ -50,6 +50,7 @@ public final class Sessions implements AutoCloseable {
     /** Creates the store. The database need not be available yet; the clock times its outages. */
     public Sessions(
             final DataSource source,
+            final BooleanSupplier isVersionServed,
             final FixContext settings,
             final NanoClock clock,
             final LongSupplier clusterTimeNs,
@@ -61,7 +62,10 @@ public final class Sessions implements AutoCloseable {
         this.clock = clock;
         this.executor = Daemons.pool("fix-log-ons", THREADS, MAX_WAITING);
         this.writer = new SessionWriter(
-                database, clock, () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS, MAX_BYTES_PER_FIRM)));
+                database,
+                isVersionServed,
+                clock,
+                () -> run(() -> database.forget(MAX_MESSAGES, MAX_DAYS, MAX_BYTES_PER_FIRM)));
     }
 
     /**
