@@ -82,6 +82,7 @@ public final class TestJournal implements JournalSource {
         return start + aligned;
     }
 
+    /** A recorded frame, with the journal's points around it. */
     public record Frame(byte[] bytes, JournalPoint before, JournalPoint after, boolean lastOfCommand) {}
 
     private final class MemoryFeed implements Feed {

@@ -3,7 +3,8 @@
  *
  * <p>The entry point is {@link io.unidatum.exchange.cli.ExchangeCommand}. The commands that run production
  * processes are in {@code process}. The operators' commands come from the module {@code apps/operator}, the operators'
- * page from {@code apps/operators-page}, and the settings from {@code libraries/command-support}. {@code tools/cli} supplies the
+ * page from {@code apps/operators-page}, and the settings from {@code libraries/command-support}.
+ * {@code tools/cli} supplies the
  * development commands through {@link io.unidatum.exchange.cli.AddedCommands}.
  */
 package io.unidatum.exchange.cli;

@@ -17,6 +17,7 @@ public final class ItemFailures {
     private final NetworkSession session;
     private final Map<String, Long> pausedUntilNs = new HashMap<>();
 
+    /** The work on one item. */
     @FunctionalInterface
     public interface Step {
         void run() throws SQLException, NodeException;

@@ -56,5 +56,6 @@ public final class NetworkAlerts {
         }
     }
 
+    /** A problem that is reported until the given time. */
     public record Alert(String message, boolean isAlarm, long untilNs) {}
 }

@@ -17,7 +17,8 @@ class BrokenBooksTest {
               max_order_quantity, protection_band, status, sequence, created_at, updated_at)
             VALUES (1, 'BTC/USD', 1, 3, 1, 1, 9, 1, 1, 1, now(), now()),
               (2, 'ETH/USD', 2, 3, 1, 1, 9, 1, 1, 1, now(), now());
-            INSERT INTO early_orders (order_id, account_id, instrument_id, price, quantity, filled_quantity, filled_notional,
+            INSERT INTO early_orders (order_id, account_id, instrument_id, price, quantity, filled_quantity,
+              filled_notional,
               fee, accepted_sequence, last_sequence, created_at, updated_at, actor, maker_rate, taker_rate, flags, side,
               order_type, time_in_force, self_trade_prevention, status, request_id)
             SELECT n, %d, CASE n WHEN 1 THEN 1 ELSE 2 END, 1, 1, 0, 0, 0, 1, 1, now(), now(), 0, 0, 0, 0, 2, 1, 1, 1,

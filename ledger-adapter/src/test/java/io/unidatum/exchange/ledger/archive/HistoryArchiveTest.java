@@ -107,8 +107,8 @@ class HistoryArchiveTest {
         // The writer cancels an order after it has been copied.
         try (HistoryArchive archive = open(step -> {
             if (step.startsWith("verified")) {
-                execute(
-                        "UPDATE early_orders SET status = 4, last_sequence = 9999, updated_at = now() WHERE order_id = 1");
+                execute("UPDATE early_orders SET status = 4, last_sequence = 9999, updated_at = now()"
+                        + " WHERE order_id = 1");
             }
         })) {
             archive.archive(startOf(1));

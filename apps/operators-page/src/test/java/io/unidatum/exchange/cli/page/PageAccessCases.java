@@ -84,7 +84,8 @@ abstract class PageAccessCases extends PageCases {
         visit("overview");
         browser.run("""
                 return Promise.all(Array.from({length: 101}, (_, i) => fetch('api/actions/perform',
-                  {method: 'POST', headers: {'X-Operators-Page': 1}, body: JSON.stringify({action: 'drill', reason: `=${i}`})})))
+                  {method: 'POST', headers: {'X-Operators-Page': 1},
+                    body: JSON.stringify({action: 'drill', reason: `=${i}`})})))
                   .then(() => 0)""");
         visit("audit/tried drill");
         browser.click("#older-entries");

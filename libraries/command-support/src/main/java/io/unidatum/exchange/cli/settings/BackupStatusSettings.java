@@ -11,9 +11,8 @@ public final class BackupStatusSettings extends SettingGroup {
             name = "BACKUP_STATUS",
             label = "HOST:PORT",
             allowed = "HOST:PORT, or none",
-            text =
-                    "Where `backups` serves /health, for `status` and `upgrade`. Not set: on this machine. `none`: backups "
-                            + "are made and watched by other means")
+            text = "Where `backups` serves /health, for `status` and `upgrade`. Not set: on this machine. "
+                    + "`none`: backups are made and watched by other means")
     private Endpoints backups;
 
     /** A list of endpoints, or the word {@code none} for an empty one. */

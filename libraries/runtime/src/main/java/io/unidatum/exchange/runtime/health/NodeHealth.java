@@ -68,8 +68,8 @@ public record NodeHealth(
             String clock) {}
 
     /**
-     * Snapshots since the node's start. Position, sequence, hash and version describe the latest that it has written or loaded,
-     * and may be null.
+     * Snapshots since the node's start. Position, sequence, hash and version describe the latest that it has
+     * written or loaded, and may be null.
      */
     public record Snapshot(
             Long snapshots,

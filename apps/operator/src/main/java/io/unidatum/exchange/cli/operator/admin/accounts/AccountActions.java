@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 public final class AccountActions {
     private AccountActions() {}
 
+    /** {@code exchange admin create-account}. */
     @Command(name = "create-account", description = "Creates an account.")
     public static final class CreateAccount extends AdminAction {
         @Parameters(paramLabel = "ACCOUNT", description = "Account number, 1000 or above. Numbers are never reused")
@@ -69,6 +70,7 @@ public final class AccountActions {
         }
     }
 
+    /** {@code exchange admin sub-account}. */
     @Command(name = "sub-account", description = "Creates a sub-account of an account, or renames one.")
     public static final class SubAccount extends AdminAction {
         @Parameters(index = "0", paramLabel = "ACCOUNT", description = "The firm's master account")
@@ -108,6 +110,7 @@ public final class AccountActions {
         }
     }
 
+    /** {@code exchange admin set-account}. */
     @Command(
             name = "set-account",
             description = "Changes an account's status, fee tier and limits. Options that you leave out keep "

@@ -17,6 +17,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
+/** {@code exchange admin cancel-order}. */
 @Command(
         name = "cancel-order",
         description = "Cancels one open order. Orders that are linked to it end as if its owner had cancelled it.")

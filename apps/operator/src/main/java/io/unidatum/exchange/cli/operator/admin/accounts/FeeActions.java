@@ -36,6 +36,7 @@ public final class FeeActions {
 
     private FeeActions() {}
 
+    /** {@code exchange admin fee-tier}. */
     @Command(
             name = "fee-tier",
             description = "Creates or changes a fee tier. Open orders keep their rates.",
@@ -71,6 +72,7 @@ public final class FeeActions {
         }
     }
 
+    /** {@code exchange admin volume-tier}. */
     @Command(
             name = "volume-tier",
             description = {
@@ -132,6 +134,7 @@ public final class FeeActions {
         }
     }
 
+    /** {@code exchange admin market-fees}. */
     @Command(
             name = "market-fees",
             description = {

@@ -221,6 +221,7 @@ public final class PeopleActions extends CommandGroup implements UsesRunningSett
         }
     }
 
+    /** {@code exchange admin change-email}. */
     @Command(
             name = "change-email",
             description = "Replaces a customer's e-mail address, once someone has opened the link that is sent to the"

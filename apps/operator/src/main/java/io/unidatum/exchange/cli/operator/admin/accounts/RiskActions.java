@@ -47,6 +47,7 @@ public final class RiskActions {
         return Plural.of(orders, "order") + (orders == 1 ? " is" : " are") + " cancelled";
     }
 
+    /** {@code exchange admin account-limits}. */
     @Command(
             name = "account-limits",
             description = {
@@ -169,6 +170,7 @@ public final class RiskActions {
         }
     }
 
+    /** {@code exchange admin mass-cancel}. */
     @Command(
             name = "mass-cancel",
             description = "Cancels open orders of an account, a firm or everybody. They can continue to trade.",
@@ -282,6 +284,7 @@ public final class RiskActions {
         }
     }
 
+    /** {@code exchange admin kill-switch}. */
     @Command(
             name = "kill-switch",
             description = {

@@ -64,7 +64,9 @@ public final class Names {
         }
     }
 
-    /** Checks the symbol of a new instrument. Unlike the cluster's reject, the error names the instrument in the way. */
+    /**
+     * Checks the symbol of a new instrument. Unlike the cluster's reject, the error names the instrument in the way.
+     */
     public static void checkNewSymbol(final ExchangeView view, final String symbol) {
         final String joined = symbol.replace("/", "");
         final String problem = "FIX and the Binance-compatible API would write " + symbol + " as " + joined;

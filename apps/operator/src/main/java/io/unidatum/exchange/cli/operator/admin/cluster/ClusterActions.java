@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
 public final class ClusterActions {
     private ClusterActions() {}
 
+    /** {@code exchange admin principal}. */
     @Command(name = "principal", description = "Gives a public key a role, or takes it away.")
     public static final class Principal extends AdminAction {
         public static final String DISABLE = "--disable";
@@ -90,6 +91,7 @@ public final class ClusterActions {
         }
     }
 
+    /** {@code exchange admin snapshot}. */
     @Command(
             name = "snapshot",
             description = "Takes a snapshot on all nodes, so that they restart quickly. Trading goes on meanwhile.")
@@ -108,6 +110,7 @@ public final class ClusterActions {
         }
     }
 
+    /** {@code exchange admin state-hash}. */
     @Command(
             name = "state-hash",
             description = {
@@ -158,6 +161,7 @@ public final class ClusterActions {
         }
     }
 
+    /** {@code exchange admin encoding-version}. */
     @Command(
             name = "encoding-version",
             description = {

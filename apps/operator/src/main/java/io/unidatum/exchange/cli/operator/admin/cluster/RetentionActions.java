@@ -30,6 +30,7 @@ public final class RetentionActions {
 
     private RetentionActions() {}
 
+    /** {@code exchange admin consumers}. */
     @Command(
             name = "consumers",
             description = {
@@ -69,6 +70,7 @@ public final class RetentionActions {
         }
     }
 
+    /** {@code exchange admin consumer}. */
     @Command(
             name = "consumer",
             description = {
@@ -115,6 +117,7 @@ public final class RetentionActions {
         }
     }
 
+    /** {@code exchange admin retention}. */
     @Command(
             name = "retention",
             description = {
@@ -182,6 +185,7 @@ public final class RetentionActions {
         }
     }
 
+    /** {@code exchange admin space}. */
     @Command(name = "space", description = "Shows the nodes' disk usage, and where their logs and journals begin.")
     public static final class Space extends AdminAction {
 

@@ -44,6 +44,7 @@ public final class StatusPageActions {
         }
     }
 
+    /** {@code exchange admin announce}. */
     @Command(
             name = "announce",
             description = "Publishes a message on the status page: with an incident, or at the top for 14 days.",
@@ -83,6 +84,7 @@ public final class StatusPageActions {
         }
     }
 
+    /** {@code exchange admin retract}. */
     @Command(name = "retract", description = "Takes a message off the status page.")
     public static final class Retract extends StatusPageAction {
         @Parameters(paramLabel = "NUMBER", description = "Number of the message")

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
 public final class FundActions {
     private FundActions() {}
 
+    /** {@code exchange admin deposit}. */
     @Command(
             name = "deposit",
             description = "Credits an account. Each deposit id is credited only once: repeating it has no effect.")
@@ -149,6 +150,7 @@ public final class FundActions {
         }
     }
 
+    /** {@code exchange admin adjust}. */
     @Command(name = "adjust", description = "Corrects a balance, up or down. Repeating it has no effect.")
     public static final class Adjust extends AdminAction implements UsesRunningSettings {
         public static final String ID = "--id";

@@ -54,6 +54,7 @@ public final class HeldActions extends CommandGroup implements UsesRunningSettin
         }
     }
 
+    /** {@code exchange admin held list}. */
     @Command(name = "list", description = "Lists what is held, and why.")
     public static final class Listing extends HeldAction {
 

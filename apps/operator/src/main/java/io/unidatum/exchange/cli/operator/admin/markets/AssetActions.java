@@ -32,6 +32,7 @@ public final class AssetActions {
 
     private AssetActions() {}
 
+    /** {@code exchange admin create-asset}. */
     @Command(
             name = "create-asset",
             description = "Creates an asset. Repeating it has no effect.",
@@ -106,6 +107,7 @@ public final class AssetActions {
         }
     }
 
+    /** {@code exchange admin set-asset}. */
     @Command(
             name = "set-asset",
             description = "Changes an asset's display name, decimals or scale. Options that you leave out keep "

@@ -26,6 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code exchange admin create-instrument}. */
 @Command(
         name = "create-instrument",
         description = "Creates an instrument, which opens at once unless it is announced. Repeating it has no effect.",

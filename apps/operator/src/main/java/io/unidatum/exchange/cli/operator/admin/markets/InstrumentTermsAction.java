@@ -22,6 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code exchange admin instrument-terms}. */
 @Command(
         name = "instrument-terms",
         description = {

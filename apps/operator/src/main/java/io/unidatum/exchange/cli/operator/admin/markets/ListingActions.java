@@ -42,6 +42,7 @@ public final class ListingActions {
         }
     }
 
+    /** {@code exchange admin reschedule}. */
     @Command(
             name = "reschedule",
             description = "Changes when and how an announced instrument opens. Options that you leave out keep "
@@ -98,6 +99,7 @@ public final class ListingActions {
         }
     }
 
+    /** {@code exchange admin relist}. */
     @Command(
             name = "relist",
             description = "Lists a delisted instrument again. It opens at once unless it is announced.",
@@ -136,6 +138,7 @@ public final class ListingActions {
         }
     }
 
+    /** {@code exchange admin delist}. */
     @Command(
             name = "delist",
             description = "Cancels all orders of an instrument and hides it. Balances, history and withdrawals remain.")

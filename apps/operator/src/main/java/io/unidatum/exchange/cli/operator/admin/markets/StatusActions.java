@@ -37,6 +37,7 @@ public final class StatusActions {
 
     private StatusActions() {}
 
+    /** {@code exchange admin status}. */
     @Command(
             name = "status",
             description = {
@@ -90,6 +91,7 @@ public final class StatusActions {
         }
     }
 
+    /** {@code exchange admin halt}. */
     @Command(
             name = "halt",
             description = "Halts trading: only cancels are accepted.",
@@ -117,6 +119,7 @@ public final class StatusActions {
         }
     }
 
+    /** {@code exchange admin resume}. */
     @Command(
             name = "resume",
             description = "Resumes trading. Orders of an auction trade first.",
@@ -140,6 +143,7 @@ public final class StatusActions {
         }
     }
 
+    /** {@code exchange admin instrument-rules}. */
     @Command(
             name = "instrument-rules",
             description = "Changes an instrument's rules. Options that you leave out keep their value; open "

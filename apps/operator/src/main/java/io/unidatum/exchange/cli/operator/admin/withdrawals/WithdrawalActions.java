@@ -35,6 +35,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** Actions that set the rules of withdrawals, and list them. */
 public final class WithdrawalActions {
     private WithdrawalActions() {}
 
@@ -50,6 +51,7 @@ public final class WithdrawalActions {
         private boolean disable;
     }
 
+    /** {@code exchange admin withdrawal-rules}. */
     @Command(
             name = "withdrawal-rules",
             description = {
@@ -140,6 +142,7 @@ public final class WithdrawalActions {
         }
     }
 
+    /** {@code exchange admin withdrawals}. */
     @Command(
             name = "withdrawals",
             description = {

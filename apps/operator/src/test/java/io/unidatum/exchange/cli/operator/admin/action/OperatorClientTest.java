@@ -31,7 +31,8 @@ class OperatorClientTest {
                     commands.genesis().clusterName("test").operatorKey(),
                     cluster.operatorKey().publicKey());
 
-            assertThat(client.send(genesis).join().rejectReason()).isEqualTo(RejectReason.NONE);
+            assertThat(client.atAnyVersion().send(genesis).join().rejectReason())
+                    .isEqualTo(RejectReason.NONE);
         }
     }
 }
