@@ -107,8 +107,7 @@
                 <include>io/unidatum/exchange/history/**</include>
               </includes>
               <excludes>
-                <exclude>**/*Test.class</exclude>
-                <exclude>**/*Test$*.class</exclude>
+                <exclude>**/RandomHistoryTest*.class</exclude>
               </excludes>
             </configuration>
           </execution>
