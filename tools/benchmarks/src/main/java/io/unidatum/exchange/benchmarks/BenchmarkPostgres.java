@@ -1,6 +1,6 @@
 package io.unidatum.exchange.benchmarks;
 
-import io.unidatum.exchange.driver.PostgresProfile;
+import io.unidatum.exchange.ledger.PostgresProfile;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,5 @@
  *
  * <p>Start with {@link io.unidatum.exchange.driver.RestRequest} and {@link io.unidatum.exchange.driver.RestDriver}.
  * {@link io.unidatum.exchange.driver.FreePorts} finds ports for the servers that tests and tools start.
- * {@link io.unidatum.exchange.driver.PostgresProfile} has the settings of the PostgreSQL that they start.
  */
 package io.unidatum.exchange.driver;

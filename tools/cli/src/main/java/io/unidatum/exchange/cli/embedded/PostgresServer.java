@@ -1,7 +1,7 @@
 package io.unidatum.exchange.cli.embedded;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.driver.PostgresProfile;
+import io.unidatum.exchange.ledger.PostgresProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.driver;
+package io.unidatum.exchange.ledger;
 
 import java.util.List;
 import java.util.stream.Stream;
