@@ -73,8 +73,8 @@ class UpgradeWindowTest {
     void shouldHaveTheSameLimitInEveryDeployment() {
         final int limit = UpgradeWindow.MIN_KNOWN_VERSION;
 
-        assertThat(DEPLOY.resolve("exchange")).content().contains("((BASH_REMATCH[1] < " + limit + "))");
-        assertThat(DEPLOY.resolve("kubernetes/common.sh")).content().contains("((BASH_REMATCH[1] < " + limit + "))");
+        assertThat(DEPLOY.resolve("upgrade.sh")).content().contains("lowest_served_version=" + limit + "\n");
+        assertThat(DEPLOY.resolve("packages/src/control/preinst")).content().contains("-lt " + limit + " ]");
         assertThat(DEPLOY.resolve("provision/tasks/survey.yml")).content().contains("EncodingVersion >= " + limit);
     }
 
