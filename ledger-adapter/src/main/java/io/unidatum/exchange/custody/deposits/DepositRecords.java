@@ -4,7 +4,7 @@ import io.unidatum.exchange.custody.session.NetworkSession;
 import io.unidatum.exchange.network.Arrival;
 import io.unidatum.exchange.network.NetworkAsset;
 import io.unidatum.exchange.network.NetworkSettings;
-import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.network.keys.Secp256k1;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +52,9 @@ public final class DepositRecords {
      * Returns the id that makes the credit idempotent. It does not change if the transaction moves to another block.
      */
     public static byte[] id(final NetworkSettings network, final Arrival arrival) {
-        return Sha256.of(String.join("\0", network.id(), arrival.transaction(), arrival.address(), arrival.asset())
-                .getBytes(StandardCharsets.UTF_8));
+        return Secp256k1.sha256(
+                String.join("\0", network.id(), arrival.transaction(), arrival.address(), arrival.asset())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.decoin.node;
 
-import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.network.keys.Secp256k1;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -63,7 +63,7 @@ public record Transfer(
 
     /** The id on chain, as 64 hex digits; it is known before the transfer is posted. */
     public String id() {
-        return HexFormat.of().formatHex(Sha256.of(signedBytes()));
+        return HexFormat.of().formatHex(Secp256k1.sha256(signedBytes()));
     }
 
     /**

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.unidatum.exchange.network.keys.Secp256k1;
-import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.Map;
@@ -38,7 +37,7 @@ class TransferTest {
         assertThat(HexFormat.of().formatHex(Secp256k1.sign(new BigInteger("11".repeat(32), 16), first)))
                 .isEqualTo("25a215103dcac78f2bcf16aeec50b52196c5c1b78e8b21c2481524a16da4bc73"
                         + "95b747372c434a9f583599410f1941e6b8892486a745f3128a52204613bfe6aa");
-        assertThat(HexFormat.of().formatHex(Sha256.of(first)))
+        assertThat(HexFormat.of().formatHex(Secp256k1.sha256(first)))
                 .isEqualTo("9c73df931ec5e164396ddc96a94b3df8009f5a2edbef19119ac8e47cb48baaaa");
         final Transfer transfer =
                 new Transfer(ALICE, BOB, 25, new TreeMap<>(Map.of("note", "hi", "fee", 1L)), 0, 1_700_000_000L);
@@ -55,7 +54,7 @@ class TransferTest {
         assertThat(HexFormat.of().formatHex(Secp256k1.sign(new BigInteger("2a".repeat(32), 16), second)))
                 .isEqualTo("6e9829256356445086896940f5e3daec82fe2bed7be2afe4c80b86a3724b2bcc"
                         + "4c00ae874c7a88e9e406efe689fc8690c19340333de4e12b073298274361f0c0");
-        assertThat(HexFormat.of().formatHex(Sha256.of(second)))
+        assertThat(HexFormat.of().formatHex(Secp256k1.sha256(second)))
                 .isEqualTo("05eca686091aa4652047422394145ce877b0e58692bfdf734d53098ab1f04749");
     }
 

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.network.bitcoin;
 
-import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.network.keys.Secp256k1;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -109,7 +109,7 @@ final class BitcoinReader {
 
     /** Computes the id of a transaction serialized without witness data. */
     static String id(final byte[] bytes) {
-        return reversed(Sha256.of(Sha256.of(bytes)));
+        return reversed(Secp256k1.sha256(Secp256k1.sha256(bytes)));
     }
 
     /** Formats a hash in reverse byte order, as Bitcoin displays it. */

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.network.bitcoin;
 
 import io.unidatum.exchange.network.keys.Secp256k1;
-import io.unidatum.exchange.runtime.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -125,7 +124,7 @@ public final class BitcoinTransfer {
     }
 
     private static byte[] hash(final byte[] bytes) {
-        return Sha256.of(Sha256.of(bytes));
+        return Secp256k1.sha256(Secp256k1.sha256(bytes));
     }
 
     static byte[] withLength(final byte[] bytes) {

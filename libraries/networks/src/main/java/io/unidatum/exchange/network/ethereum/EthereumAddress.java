@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bouncycastle.jcajce.provider.digest.Keccak;
+import org.bouncycastle.crypto.digests.KeccakDigest;
 
 /** Derives and validates addresses with the mixed-case checksum of EIP-55. */
 public final class EthereumAddress {
@@ -43,7 +43,11 @@ public final class EthereumAddress {
     }
 
     public static byte[] keccak(final byte[] bytes) {
-        return new Keccak.Digest256().digest(bytes);
+        final KeccakDigest digest = new KeccakDigest(256);
+        digest.update(bytes, 0, bytes.length);
+        final byte[] hash = new byte[digest.getDigestSize()];
+        digest.doFinal(hash, 0);
+        return hash;
     }
 
     private static String checked(final String digits) {

@@ -1,6 +1,5 @@
 package io.unidatum.exchange.network.keys;
 
-import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
 import java.util.Arrays;
 
@@ -59,6 +58,6 @@ public final class Base58 {
     }
 
     private static byte[] checksum(final byte[] bytes) {
-        return Arrays.copyOf(Sha256.of(Sha256.of(bytes)), CHECKSUM_LENGTH);
+        return Arrays.copyOf(Secp256k1.sha256(Secp256k1.sha256(bytes)), CHECKSUM_LENGTH);
     }
 }

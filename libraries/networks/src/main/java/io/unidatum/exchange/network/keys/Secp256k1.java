@@ -1,16 +1,17 @@
 package io.unidatum.exchange.network.keys;
 
-import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.crypto.digests.RIPEMD160Digest;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
-import org.bouncycastle.jcajce.provider.digest.RIPEMD160;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
@@ -37,7 +38,9 @@ public final class Secp256k1 {
 
     /** Signs the single SHA-256 hash of a message, and returns r and s as 64 bytes. */
     public static byte[] sign(final BigInteger secret, final byte[] message) {
-        final BigInteger[] rs = ecdsa(secret, Sha256.of(message));
+        final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
+        signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
+        final BigInteger[] rs = signer.generateSignature(sha256(message));
         final byte[] signature = new byte[2 * SCALAR_LENGTH];
         BigIntegers.asUnsignedByteArray(rs[0], signature, 0, SCALAR_LENGTH);
         BigIntegers.asUnsignedByteArray(rs[1], signature, SCALAR_LENGTH, SCALAR_LENGTH);
@@ -49,7 +52,9 @@ public final class Secp256k1 {
 
     /** Signs a 32-byte hash. The signature has the low s value that networks require to prevent malleability. */
     public static Signature signHash(final BigInteger secret, final byte[] hash) {
-        final BigInteger[] rs = ecdsa(secret, hash);
+        final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
+        signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
+        final BigInteger[] rs = signer.generateSignature(hash);
         final BigInteger s = rs[1].min(order().subtract(rs[1]));
         final ECPoint key = point(secret);
         for (int recovery = 0; recovery < 2; recovery++) {
@@ -58,12 +63,6 @@ public final class Secp256k1 {
             }
         }
         throw new IllegalStateException("the signature is not recoverable (probability 2^-127)");
-    }
-
-    private static BigInteger[] ecdsa(final BigInteger secret, final byte[] hash) {
-        final ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
-        signer.init(true, new ECPrivateKeyParameters(secret, DOMAIN));
-        return signer.generateSignature(hash);
     }
 
     private static ECPoint recover(final BigInteger r, final BigInteger s, final int recovery, final byte[] hash) {
@@ -85,7 +84,20 @@ public final class Secp256k1 {
 
     /** Returns RIPEMD-160 of SHA-256, the public key hash used in addresses. */
     public static byte[] hash160(final byte[] bytes) {
-        return new RIPEMD160.Digest().digest(Sha256.of(bytes));
+        final byte[] sha = sha256(bytes);
+        final RIPEMD160Digest ripemd = new RIPEMD160Digest();
+        ripemd.update(sha, 0, sha.length);
+        final byte[] hash = new byte[ripemd.getDigestSize()];
+        ripemd.doFinal(hash, 0);
+        return hash;
+    }
+
+    public static byte[] sha256(final byte[] bytes) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
+        } catch (final NoSuchAlgorithmException ex) {
+            throw new IllegalStateException("this JDK has no SHA-256", ex);
+        }
     }
 
     static ECPoint point(final BigInteger secret) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.unidatum.exchange.network.ethereum.EthereumAddress;
 import io.unidatum.exchange.network.keys.Secp256k1;
-import io.unidatum.exchange.runtime.Sha256;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -33,7 +32,7 @@ public final class SignedMessages {
         }
         final String prefixed = "\030Bitcoin Signed Message:\n" + (char) message.length() + message;
         final Secp256k1.Signature signed =
-                Secp256k1.signHash(secret, Sha256.of(Sha256.of(prefixed.getBytes(US_ASCII))));
+                Secp256k1.signHash(secret, Secp256k1.sha256(Secp256k1.sha256(prefixed.getBytes(US_ASCII))));
         final String hex = "%02x%064x%064x".formatted(NATIVE_SEGWIT_HEADER + signed.recovery(), signed.r(), signed.s());
         return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex));
     }

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.network.proof;
 
-import io.unidatum.exchange.runtime.Sha256;
+import io.unidatum.exchange.network.keys.Secp256k1;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public record Statement(long number, long timeS, long sequence, String previous,
 
     /** SHA-256 of a statement's text, in hex. */
     public static String hash(final String text) {
-        return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.US_ASCII)));
+        return HexFormat.of().formatHex(Secp256k1.sha256(text.getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** Returns the message that the reserve addresses sign. It is not a valid transaction on any network. */
