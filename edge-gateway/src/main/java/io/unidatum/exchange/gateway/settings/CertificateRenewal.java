@@ -31,7 +31,8 @@ final class CertificateRenewal implements Closeable {
     private final Function<ServerSSLOptions, Future<Boolean>> update;
     private volatile List<Buffer> loaded;
     private volatile String problem = "";
-    private volatile Future<Boolean> lastCheck = Future.succeededFuture();
+    private Future<Boolean> lastCheck = Future.succeededFuture();
+    private boolean isClosed;
 
     CertificateRenewal(
             final Vertx vertx,
@@ -50,14 +51,18 @@ final class CertificateRenewal implements Closeable {
         ((ContextInternal) vertx.getOrCreateContext()).closeFuture().add(this);
     }
 
-    /** Waits for a running check, whose worker would fail if it found the event loop terminated. */
+    /**
+     * Waits for a running check, whose worker would fail if it found the event loop terminated. No further check may
+     * begin, although the timer can fire until the event loop ends.
+     */
     @Override
-    public void close(final Completable<Void> completion) {
+    public synchronized void close(final Completable<Void> completion) {
+        isClosed = true;
         lastCheck.onComplete(result -> completion.succeed());
     }
 
-    private void checkUnlessBusy() {
-        if (lastCheck.isComplete()) {
+    synchronized void checkUnlessBusy() {
+        if (!isClosed && lastCheck.isComplete()) {
             lastCheck = check().onFailure(this::report);
         }
     }

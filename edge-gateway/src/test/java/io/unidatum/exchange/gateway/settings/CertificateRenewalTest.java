@@ -107,6 +107,20 @@ class CertificateRenewalTest {
         assertThat(updates).hasSize(1);
     }
 
+    @Test
+    void shouldBeginNoCheckOnceClosed() {
+        final List<ServerSSLOptions> updates = new ArrayList<>();
+        final CertificateRenewal renewal = new CertificateRenewal(
+                vertx, files, new ServerSSLOptions(), options -> Future.succeededFuture(updates.add(options)));
+        Future.<Void>future(renewal::close).await();
+
+        renewal.checkUnlessBusy();
+
+        // Closing again waits for any check that has begun.
+        Future.<Void>future(renewal::close).await();
+        assertThat(updates).isEmpty();
+    }
+
     private void install(final Path certificate, final Path key) throws IOException {
         Files.write(Path.of(files.certFile()), Files.readAllBytes(certificate));
         Files.write(Path.of(files.keyFile()), Files.readAllBytes(key));
