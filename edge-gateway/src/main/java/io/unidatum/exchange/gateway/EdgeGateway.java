@@ -202,13 +202,10 @@ public final class EdgeGateway implements AutoCloseable {
         hub.listen(new SnapshotTrades(history, views.instruments(), this::onMarketLoop));
         startFeeds(driver, journalFeed);
 
-        final RestLoad load = new RestLoad(
-                ctx.limits.drainQuiet,
-                ctx.nanoClock,
-                channels,
-                trading.backlog(),
-                trading.admission(),
-                () -> views.readModel().status().awaitsUpgrade());
+        final RestLoad load =
+                new RestLoad(ctx.limits.drainQuiet, ctx.nanoClock, channels, trading.backlog(), () -> views.readModel()
+                        .status()
+                        .awaitsUpgrade());
         final HealthMonitor monitor = startHealth(vertx, client, views, load);
         views.agent().historyLost().thenRun(() -> stopServing(load));
         if (views.history() != null) {

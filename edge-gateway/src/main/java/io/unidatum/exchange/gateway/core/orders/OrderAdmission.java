@@ -99,11 +99,6 @@ public final class OrderAdmission {
         return recent.tryRetry(fingerprint) ? AdmissionResult.ADMITTED : rate;
     }
 
-    /** Whether an order would be refused with {@link #OVERLOAD}. This lets a server shed it before it is parsed. */
-    public boolean isExcess(final CommandOrigin origin) {
-        return isExcess(origin.account(), origin.source(), 1, origin.requestId().fingerprint());
-    }
-
     boolean hasAdmitted(final GatewayRequestId requestId) {
         return recent.contains(requestId.fingerprint());
     }

@@ -107,7 +107,7 @@ public final class OrderBacklog {
     }
 
     /** Whether a new order would probably be refused. Unlike {@link #refuses}, this counts nothing. */
-    public boolean isFull() {
+    boolean isFull() {
         return isOverloaded && (isLoopBehind() || isAtLimit());
     }
 

@@ -25,11 +25,8 @@ public final class SessionCookie {
 
     /** Extracts a request's credentials. The cookie is ignored unless {@link #ACCOUNT_HEADER} is present. */
     public static Credentials credentials(final HttpServerRequest request) {
-        return credentials(request.headers(), request.headers().contains(ACCOUNT_HEADER) ? read(request) : null);
-    }
-
-    /** Extracts the credentials from headers. {@code session} is the cookie's token, or null without a session. */
-    public static Credentials credentials(final MultiMap headers, final String session) {
+        final MultiMap headers = request.headers();
+        final String session = headers.contains(ACCOUNT_HEADER) ? read(request) : null;
         return new Credentials(
                 headers.get("X-API-Key"),
                 headers.get("X-Timestamp"),

@@ -110,7 +110,7 @@ final class ApiRequest {
 
     /** Must follow authentication. A signed request ignores the header, which a third party could have added. */
     private RequestTime requestTime() {
-        final Credentials credentials = SessionCookie.credentials(ctx.request().headers(), null);
+        final Credentials credentials = SessionCookie.credentials(ctx.request());
         if (credentials.hasSignature()) {
             return RequestSignatures.timeOf(credentials);
         }

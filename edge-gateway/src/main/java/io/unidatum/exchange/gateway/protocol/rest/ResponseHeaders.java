@@ -5,11 +5,9 @@ import static io.vertx.core.http.HttpHeaders.createOptimized;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerResponse;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Sets the headers common to all responses. Constant values are encoded only once. */
 final class ResponseHeaders {
@@ -25,14 +23,11 @@ final class ResponseHeaders {
         header("Referrer-Policy", "no-referrer"),
         header("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
     };
-    private static final String FIXED_LINES = Arrays.stream(FIXED)
-            .map(header -> header[0] + ": " + header[1] + "\r\n")
-            .collect(Collectors.joining());
     private static final Pattern VALID_REQUEST_ID = Pattern.compile("[A-Za-z0-9._:-]{1,64}");
 
     private ResponseHeaders() {}
 
-    /** Returns the request id that the client chose, or a new one. It needs no escaping in headers or JSON. */
+    /** Returns the request id that the client chose, or a new one. */
     static String requestId(final MultiMap requestHeaders) {
         final String given = requestHeaders.get(REQUEST_ID);
         return given != null && VALID_REQUEST_ID.matcher(given).matches()
@@ -52,15 +47,6 @@ final class ResponseHeaders {
                 .set(LIMIT, Integer.toString(left.limit()))
                 .set(REMAINING, Long.toString(left.remaining()))
                 .set(RESET, "1");
-    }
-
-    /** Returns the headers of {@link #begin} and {@link #putRateLimit} as lines of HTTP/1.1. */
-    static String lines(final String requestId, final OrderRateLimit.Quota left) {
-        return REQUEST_ID + ": " + requestId + "\r\n"
-                + FIXED_LINES
-                + LIMIT + ": " + left.limit() + "\r\n"
-                + REMAINING + ": " + left.remaining() + "\r\n"
-                + RESET + ": 1\r\n";
     }
 
     private static CharSequence[] header(final String name, final String value) {

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderBacklog;
 import io.unidatum.exchange.gateway.core.share.SlotReserve;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
@@ -36,7 +35,6 @@ public final class RestLoad {
 
     final AtomicInteger inFlight = new AtomicInteger();
     final OrderBacklog backlog;
-    final OrderAdmission admission;
     final ClientChannels channels;
     private final SlotReserve reserve = new SlotReserve(RESERVED_REQUESTS, LongUnaryOperator.identity());
     private final SocketQuota quota;
@@ -53,10 +51,8 @@ public final class RestLoad {
             final NanoClock clock,
             final ClientChannels channels,
             final OrderBacklog backlog,
-            final OrderAdmission admission,
             final BooleanSupplier awaitsUpgrade) {
         this.awaitsUpgrade = awaitsUpgrade;
-        this.admission = admission;
         this.backlog = backlog;
         this.clock = clock;
         this.channels = channels;
@@ -115,9 +111,9 @@ public final class RestLoad {
                         || path.startsWith("/api/v3/order"));
     }
 
-    /** Whether orders are being refused because of overload, and for no other reason. */
-    boolean isShedding() {
-        return backlog.isFull() && !isDraining && !isHistoryLost;
+    /** Whether refusals may wait. Clients open further connections meanwhile, and must leave some for cancels. */
+    boolean hasSpareConnections() {
+        return quota.open() < channels.limits().maxRestConnections * 3 / 4;
     }
 
     /** Refuses all further requests, except for health and metrics. */

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
+import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
@@ -19,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
@@ -69,6 +71,7 @@ public final class RestVerticle extends VerticleBase {
     private final Consumer<Router> pages;
     private Timeouts bodyTimeouts;
     private Timeouts responseTimeouts;
+    private RefusalPause<HttpConnection> refusals;
     private HttpServer server;
     private volatile int port;
 
@@ -109,6 +112,7 @@ public final class RestVerticle extends VerticleBase {
         load.backlog.watchLoop(task -> context.runOnContext(done -> task.run()));
         bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
         responseTimeouts = new Timeouts(vertx, deadlineMs);
+        refusals = new RefusalPause<>(new Timeouts(vertx, RefusalPause.LENGTH_MS)::begin);
         server = settings.tls()
                 .httpServer(
                         vertx,
@@ -127,11 +131,8 @@ public final class RestVerticle extends VerticleBase {
                                 // executed in order.
                                 .setHttp2ClearTextEnabled(true)
                                 .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(MAX_STREAMS)));
-        final EarlyRefusals refusals = new EarlyRefusals(authenticator, rateLimit, load, metrics);
-        server.connectionHandler(connection -> {
-            load.onConnection(connection, ClientAddress.isProxy(connection, authenticator));
-            EarlyRefusalHandler.install(connection, refusals);
-        });
+        server.connectionHandler(
+                connection -> load.onConnection(connection, ClientAddress.isProxy(connection, authenticator)));
         server.requestHandler(router());
         return server.listen(settings.sharedAddress()).onSuccess(listening -> port = listening.actualPort());
     }
@@ -361,7 +362,7 @@ public final class RestVerticle extends VerticleBase {
         if (future.isCompletedExceptionally()) {
             // Joining the future itself would fill in a stack trace for every refusal.
             final Throwable failure = future.handle((none, ex) -> ex).join();
-            fail(ctx, error(ctx, Failures.cause(failure)));
+            refuse(ctx, error(ctx, Failures.cause(failure)));
             return;
         }
         final Reply reply = future.join();
@@ -374,6 +375,17 @@ public final class RestVerticle extends VerticleBase {
             ctx.response().putHeader("Idempotent-Replayed", "true");
         }
         end(ctx, reply.status(), reply.retryAfterSeconds(), Json.text(reply.body()));
+    }
+
+    /** A pipelining connection gets no pause, because its cancels would wait behind each refusal. */
+    private void refuse(final RoutingContext ctx, final ApiError error) {
+        if (error == OrderAdmission.OVERLOAD.error()
+                && load.hasSpareConnections()
+                && !channelOf(ctx).inputAge().isPipelined()) {
+            refusals.send(ctx.request().connection(), () -> fail(ctx, error));
+        } else {
+            fail(ctx, error);
+        }
     }
 
     /** Reads the first chunk before sending headers, so that an early failure gives a normal error response. */

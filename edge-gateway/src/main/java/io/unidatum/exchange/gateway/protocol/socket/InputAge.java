@@ -61,6 +61,10 @@ public final class InputAge {
         isPipelined = true;
     }
 
+    public synchronized boolean isPipelined() {
+        return isPipelined;
+    }
+
     /** Records that the next input has waited for an earlier request, which took the given time. */
     synchronized void onWaited(final long durationNs) {
         heldNs += durationNs > PauseDetector.MIN_PAUSE_NS ? durationNs : 0;

@@ -105,13 +105,11 @@ class OrderAdmissionTest {
         assertThat(admittedOf100(shared, 2_003)).isEqualTo(4);
     }
 
-    /** Checks each order early too, as the REST server does. */
     private static int admittedOf100(final OrderAdmission admission, final long account) {
         int admitted = 0;
         for (int i = 0; i < 100; i++) {
             final CommandOrigin origin = new CommandOrigin(Caller.ofTestAccount(account), GatewayRequestId.random(), 0);
-            if (!admission.isExcess(origin)) {
-                assertThat(verdict(admission, origin, Access.TRADE, 1)).isEqualTo(ADMITTED);
+            if (verdict(admission, origin, Access.TRADE, 1) == ADMITTED) {
                 admitted++;
             }
         }
