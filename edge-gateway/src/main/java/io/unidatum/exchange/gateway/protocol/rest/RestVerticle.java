@@ -146,12 +146,13 @@ public final class RestVerticle extends VerticleBase {
     private Router router() {
         final Router router = Router.router(vertx);
         router.route().handler(this::prepare);
-        for (final Route route : endpoints.routes()) {
-            add(router, route.method(), route.path(), ctx -> serve(ctx, route));
-        }
+        // Routes are tried in order. The mounted API has few, so its orders need not pass all the native ones.
         final MountedApi mounted = endpoints.mounted();
         if (mounted != null) {
             mounted.paths().forEach(path -> router.route(path).handler(ctx -> serve(ctx, mounted)));
+        }
+        for (final Route route : endpoints.routes()) {
+            add(router, route.method(), route.path(), ctx -> serve(ctx, route));
         }
         if (!settings.tls().isPresent()) {
             add(router, HttpMethod.GET, "/metrics", this::metrics);

@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Authenticates spot API requests. The API keys are those of the native API, but the HMAC key is the secret's hex text.
@@ -21,6 +22,7 @@ import java.util.List;
  */
 public final class Signatures {
     private static final long DEFAULT_WINDOW_MS = 5_000;
+    private static final Pattern WINDOW = Pattern.compile("[0-9]{1,18}(\\.[0-9]{1,3})?");
     private static final long AHEAD_MS = 1_000;
     private static final long MAX_SIGNED_WINDOW_MS = 60_000;
 
@@ -166,7 +168,7 @@ public final class Signatures {
         if (text == null) {
             return DEFAULT_WINDOW_MS;
         }
-        if (!text.matches("[0-9]{1,18}(\\.[0-9]{1,3})?") || new BigDecimal(text).longValue() > maxMs) {
+        if (!WINDOW.matcher(text).matches() || new BigDecimal(text).longValue() > maxMs) {
             throw ApiError.badRequest("INVALID_PARAMETER", "recvWindow must be 0 to 60000 milliseconds");
         }
         return new BigDecimal(text).longValue();
