@@ -8,7 +8,7 @@
 x-process: &process
   image: ${EXCHANGE_IMAGE:-exchange:latest}
   restart: unless-stopped
-  # What a node needs to hand over and close its archive; the others need less.
+  # What a node needs to write a snapshot, hand over and close its archive; the others need less.
   stop_grace_period: 30s
   # Ends what health checks leave behind, which is not the process's own business.
   init: true
@@ -95,6 +95,8 @@ x-node-settings: &node-settings
   CLUSTER_PEER_WATCH:
   SNAPSHOT_INTERVAL_S:
   SNAPSHOT_LOG_MB:
+  SNAPSHOT_JOURNAL_MB:
+  SNAPSHOT_ON_STOP_S:
   NODE_DISK_LIMIT_MB:
 
 x-gateway: &gateway

@@ -54,11 +54,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
@@ -107,6 +109,7 @@ public final class ExchangeNode implements AutoCloseable {
     private StatusServer statusServer;
     private Admission admission;
     private SleepingRunner housekeeping;
+    private volatile StopSnapshot stopSnapshot;
     private SleepingRunner positionFlush;
     private PeerWatch peerWatch;
 
@@ -178,7 +181,23 @@ public final class ExchangeNode implements AutoCloseable {
         return Optional.ofNullable(failure.get());
     }
 
-    /** Stops the node gracefully; a leader hands over at once. Idempotent; returns when everything is closed. */
+    /**
+     * Stops the node gracefully. It first writes a snapshot, if that shortens its restart. A leader goes on leading
+     * meanwhile, so that the snapshot does not prolong the election.
+     */
+    public void stop() {
+        try {
+            if (stopSnapshot != null && ctx.housekeeping.snapshotOnStopNs > 0 && ended.getCount() > 0) {
+                stopSnapshot.await(health.facts(), ctx.housekeeping.snapshotOnStopNs, ended);
+            }
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+        } finally {
+            close();
+        }
+    }
+
+    /** Stops the node without a snapshot; a leader hands over at once. Idempotent; returns when all is closed. */
     @Override
     public void close() {
         if (!isClosed.compareAndSet(false, true)) {
@@ -354,16 +373,22 @@ public final class ExchangeNode implements AutoCloseable {
             }
         });
         container = ClusteredServiceContainer.launch(contexts.serviceContainer(service, threads));
-        housekeeping = SleepingRunner.start(
-                housekeepingStepMs(),
-                errors.of("housekeeping"),
-                housekeepingWatchdog.watch(new Housekeeping(
-                        ctx.localMember(),
-                        ctx.housekeeping,
-                        ctx.archiveSegmentLength,
-                        health::facts,
-                        health::onHousekeeping)));
+        startHousekeeping(snapshots);
         LOGGER.info("node started: member={} dataDir={}", ctx.memberId, ctx.dataDir);
+    }
+
+    private void startHousekeeping(final SnapshotTracker snapshots) {
+        final Housekeeping agent = new Housekeeping(
+                ctx.localMember(), ctx.housekeeping, ctx.archiveSegmentLength, health::facts, health::onHousekeeping);
+        housekeeping = SleepingRunner.start(
+                housekeepingStepMs(), errors.of("housekeeping"), housekeepingWatchdog.watch(agent));
+        final Supplier<Future<Long>> restartPosition = () -> {
+            final Future<Long> position = agent.onMemberStopping();
+            housekeeping.wake();
+            return position;
+        };
+        stopSnapshot = new StopSnapshot(ctx.localMember(), restartPosition, snapshots::facts);
+        statusServer.serve(StopSnapshot.PATH, stopSnapshot);
     }
 
     private long housekeepingStepMs() {

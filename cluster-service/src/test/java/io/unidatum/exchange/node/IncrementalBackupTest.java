@@ -134,6 +134,9 @@ class IncrementalBackupTest {
             ctx.archiveSegmentLength = SEGMENT;
             ctx.logTermLength = 256 * 1024;
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
+            // Without a period, the log is trimmed to the test's own last two snapshots.
+            ctx.housekeeping.snapshotIntervalNs = 0;
+            ctx.housekeeping.snapshotLogBytes = 0;
         });
         cluster.bootstrap(2);
     }

@@ -66,6 +66,7 @@ class MemberJoiningTest {
             ctx.housekeeping.intervalNs = TimeUnit.MILLISECONDS.toNanos(100);
             ctx.housekeeping.snapshotIntervalNs = 0;
             ctx.housekeeping.snapshotLogBytes = 0;
+            ctx.housekeeping.snapshotJournalBytes = 0;
         });
         cluster.bootstrap(2);
         try (TestSession operator = cluster.connect(cluster.operatorKey())) {

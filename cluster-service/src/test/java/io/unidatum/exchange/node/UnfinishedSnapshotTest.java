@@ -199,7 +199,7 @@ class UnfinishedSnapshotTest {
         try (RecordingCopy archive = archive()) {
             final Trimmer trimmer = new Trimmer(archive.local());
             trimmer.list();
-            trimmer.trim(SnapshotList.read(cluster.context(0).clusterDir()), 0);
+            trimmer.trim(SnapshotList.read(cluster.context(0).clusterDir()), 0, Long.MAX_VALUE);
             assertThat(snapshots(archive)).hasSize(3);
         }
         return complete;

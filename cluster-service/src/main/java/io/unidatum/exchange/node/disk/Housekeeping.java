@@ -23,7 +23,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -36,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The agent that keeps a node's disk usage bounded. It trims the log, the journal and old snapshots, reports low disk
  * space to the cluster, scans for damaged files, and compares its snapshots with those of the other members. On the
- * leader it also requests snapshots when they are due.
+ * leader it also requests snapshots when they are due, or when a member is about to stop.
  *
  * <p>It never runs on the service's thread. A failed step is retried in the next round.
  */
@@ -45,7 +48,6 @@ public final class Housekeeping implements Agent {
     private static final int CONTROL_RESPONSE_STREAM_ID = JournalLayout.STREAM_ID + 3;
     private static final int CLUSTER_ID = 0;
     private static final int RESERVED_SEGMENTS = 4;
-    private static final SnapshotSchedule SCARCE_SCHEDULE = new SnapshotSchedule(TimeUnit.SECONDS.toNanos(10), 0);
     private static final long REQUEST_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
     /** A snapshot needs room for its recording, its temporary file and the growth of the state since the last one. */
     private static final int SNAPSHOT_COPIES = 3;
@@ -59,7 +61,7 @@ public final class Housekeeping implements Agent {
     private final HousekeepingContext ctx;
     private final Supplier<ServiceFacts> service;
     private final Consumer<HousekeepingFacts> onFacts;
-    private final SnapshotSchedule schedule;
+    private final AtomicReference<CompletableFuture<Long>> stopRequest = new AtomicReference<>();
     private final DiskUse diskUse;
     private final DiskWatch diskWatch;
     private final SpaceReport report;
@@ -95,13 +97,21 @@ public final class Housekeeping implements Agent {
         this.ctx = ctx;
         this.service = service;
         this.onFacts = onFacts;
-        schedule = new SnapshotSchedule(ctx.snapshotIntervalNs, ctx.snapshotLogBytes);
         diskUse = new DiskUse(List.of(self.archiveDir(), self.clusterDir()));
         diskWatch = new DiskWatch(ctx.diskLimitBytes, (long) RESERVED_SEGMENTS * segmentLength);
         peers = new PeerHealth(self);
         comparison = new SnapshotComparison(self.members().size() - 1, peers::query);
         scrubber = new Scrubber(self.archiveDir(), ctx.scrubPauseNs);
         report = ctx.key == null ? null : new SpaceReport(self, ctx.key);
+    }
+
+    /**
+     * Makes a leader request a snapshot in its next duty cycle, if that shortens the restart of a member. Thread safe.
+     *
+     * @return the lowest log position of a snapshot that is recent enough; 0 if none is needed or this is no leader.
+     */
+    public Future<Long> onMemberStopping() {
+        return stopRequest.updateAndGet(request -> request == null ? new CompletableFuture<>() : request);
     }
 
     @Override
@@ -116,6 +126,7 @@ public final class Housekeeping implements Agent {
                 archive.checkForErrorResponse();
             }
             if (nowNs - nextNs < 0) {
+                answerStopRequest();
                 return 0;
             }
             connect();
@@ -156,7 +167,9 @@ public final class Housekeeping implements Agent {
         final boolean isTakingPart = facts.electionClosed() && facts.journalLive();
         if (isTakingPart) {
             comparison.update(facts.snapshots().logPosition(), facts.snapshots().stateHash());
-            if (mayTrim() && trimmer.trim(snapshots, facts.retention().floorPosition())) {
+            final long keptLogPosition =
+                    diskWatch.isScarce() ? Long.MAX_VALUE : schedule(snapshots).keptLogPosition(snapshots);
+            if (mayTrim() && trimmer.trim(snapshots, facts.retention().floorPosition(), keptLogPosition)) {
                 recordings = trimmer.list();
             }
             scrub(recordings);
@@ -179,7 +192,8 @@ public final class Housekeeping implements Agent {
         if (isTakingPart) {
             isInactive = false;
             try {
-                takeSnapshotIfDue(snapshots, facts);
+                takeSnapshotIfDue(
+                        isPressing(snapshots, facts) ? SnapshotSchedule.SCARCE : schedule(snapshots), snapshots, facts);
             } finally {
                 // Report even if the snapshot request fails: lack of space is when the report matters most.
                 reportSpace(facts);
@@ -271,21 +285,60 @@ public final class Housekeeping implements Agent {
                 : recording.stopPosition();
     }
 
-    private void takeSnapshotIfDue(final SnapshotList snapshots, final ServiceFacts facts) {
-        if (facts.role() != Cluster.Role.LEADER || facts.snapshots().inProgress()) {
+    private SnapshotSchedule schedule(final SnapshotList snapshots) {
+        return SnapshotSchedule.regular(ctx, trimmer.bytes(snapshots.newest()));
+    }
+
+    /** When space is low, snapshots are taken early: two newer snapshots allow the journal to be trimmed. */
+    private boolean isPressing(final SnapshotList snapshots, final ServiceFacts facts) {
+        return (diskWatch.isScarce() || facts.retention().orderEntrySuspended())
+                && trimmer.waitsForSnapshots(snapshots, facts.retention().floorPosition());
+    }
+
+    private void answerStopRequest() {
+        final CompletableFuture<Long> request = stopRequest.getAndSet(null);
+        if (request == null) {
             return;
         }
-        // When space is low, take snapshots early: two newer snapshots allow the journal to be trimmed.
-        final boolean isPressing = (diskWatch.isScarce() || facts.retention().orderEntrySuspended())
-                && trimmer.waitsForSnapshots(snapshots, facts.retention().floorPosition());
+        try {
+            request.complete(restartPosition(service.get()));
+        } catch (final RuntimeException ex) {
+            request.completeExceptionally(ex);
+            throw ex;
+        }
+    }
+
+    private long restartPosition(final ServiceFacts facts) {
+        if (facts.role() != Cluster.Role.LEADER || !facts.electionClosed()) {
+            return 0;
+        }
+        connect();
+        trimmer.list();
+        final SnapshotList snapshots = SnapshotList.read(self.clusterDir());
+        final SnapshotList.Snapshot newest = snapshots.newest();
+        final long position = newest == null ? 0 : newest.logPosition();
+        final SnapshotSchedule schedule = SnapshotSchedule.beforeStop(trimmer.bytes(newest));
+        return takeSnapshotIfDue(schedule, snapshots, facts) ? position + 1 : position;
+    }
+
+    /** Returns whether a snapshot is on its way, which may have been requested earlier. */
+    private boolean takeSnapshotIfDue(
+            final SnapshotSchedule schedule, final SnapshotList snapshots, final ServiceFacts facts) {
+        if (facts.role() != Cluster.Role.LEADER) {
+            return false;
+        }
+        if (facts.snapshots().inProgress()) {
+            return true;
+        }
         // A snapshot bears the exchange's time, which can be ahead of this machine's.
         final long timeNs = Math.max(epochNs(), facts.clusterTime());
-        if (!(isPressing ? SCARCE_SCHEDULE : schedule).isDue(snapshots, facts.servicePosition(), timeNs)) {
-            return;
+        final long journalGrowth = facts.journalPosition() - facts.snapshots().journalPosition();
+        if (!schedule.isDue(snapshots, facts.servicePosition(), journalGrowth, timeNs)) {
+            return false;
         }
         final long nowNs = System.nanoTime();
         if (Objects.equals(snapshots.newest(), requestedAfter) && nowNs - requestedNs < REQUEST_AGAIN_NS) {
-            return;
+            return true;
         }
         // All members take the snapshot at the same log position, and a member whose disk filled up would terminate.
         final List<Integer> full =
@@ -295,11 +348,13 @@ public final class Housekeeping implements Agent {
                     "a snapshot is due, but these members lack disk space for it: " + full + "; free some there");
         }
         final AtomicCounter toggle = ClusterControl.findControlToggle(aeron.countersReader(), CLUSTER_ID);
-        if (toggle != null && ClusterControl.ToggleState.SNAPSHOT.toggle(toggle)) {
-            requestedAfter = snapshots.newest();
-            requestedNs = nowNs;
-            LOGGER.info("snapshot due: logPosition={} snapshots={}", facts.servicePosition(), snapshots.newest());
+        if (toggle == null || !ClusterControl.ToggleState.SNAPSHOT.toggle(toggle)) {
+            return false;
         }
+        requestedAfter = snapshots.newest();
+        requestedNs = nowNs;
+        LOGGER.info("snapshot due: logPosition={} snapshots={}", facts.servicePosition(), snapshots.newest());
+        return true;
     }
 
     private boolean hasSnapshotRoom(final SnapshotList.Snapshot newest) {

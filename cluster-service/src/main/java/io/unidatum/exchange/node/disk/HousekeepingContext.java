@@ -13,8 +13,8 @@ public final class HousekeepingContext {
             name = "SNAPSHOT_INTERVAL_S",
             scale = Setting.S_IN_NS,
             min = 0,
-            text = "Age of the last snapshot at which the leader requests a new one; 0 = never. Log, journal and "
-                    + "snapshots are then trimmed to the last two snapshots")
+            text = "Age of the last snapshot at which the leader requests a new one; 0 = never. Older snapshots, log "
+                    + "and journal are then trimmed")
     public long snapshotIntervalNs = 3_600 * Setting.S_IN_NS;
 
     @Setting(
@@ -23,6 +23,24 @@ public final class HousekeepingContext {
             min = 0,
             text = "Growth of the log since the last snapshot at which the leader requests a new one; 0 = never")
     public long snapshotLogBytes = 512 * Setting.MB_IN_BYTES;
+
+    @Setting(
+            name = "SNAPSHOT_JOURNAL_MB",
+            scale = Setting.MB_IN_BYTES,
+            min = 0,
+            text = "Growth of the event journal since the last snapshot at which the leader requests a new one; "
+                    + "0 = never. It bounds the replay after a crash. If the last snapshot is over half this size, "
+                    + "twice its size applies")
+    public long snapshotJournalBytes = 128 * Setting.MB_IN_BYTES;
+
+    @Setting(
+            name = "SNAPSHOT_ON_STOP_S",
+            scale = Setting.S_IN_NS,
+            min = 0,
+            text = "How long a stopping node goes on serving while it writes the snapshot for its restart; 0 = it "
+                    + "requests none. Keep it well below the time after which the process is killed. With `run`, the "
+                    + "default is 3 s less than STOP_TIMEOUT_S")
+    public long snapshotOnStopNs = 15 * Setting.S_IN_NS;
 
     @Setting(
             name = "NODE_DISK_LIMIT_MB",

@@ -68,9 +68,10 @@ public final class Trimmer {
      * Deletes obsolete segments and snapshots. Call {@link #list()} first.
      *
      * @param floorPosition the position below which no consumer needs the journal.
+     * @param keptLogPosition the position from which the log is kept even if no snapshot needs it.
      * @return whether anything was deleted.
      */
-    public boolean trim(final SnapshotList snapshots, final long floorPosition) {
+    public boolean trim(final SnapshotList snapshots, final long floorPosition, final long keptLogPosition) {
         final long lastKept = lastKept(floorPosition);
         final SnapshotList.Snapshot second = snapshots.secondNewest();
         if (second == null) {
@@ -79,7 +80,7 @@ public final class Trimmer {
         boolean isDone = purgeOldSnapshots(snapshots.newest(), second);
         final RecordingExtent log = log(snapshots);
         if (log != null) {
-            isDone |= purgeSegments("log", log, second.logPosition());
+            isDone |= purgeSegments("log", log, Math.min(second.logPosition(), keptLogPosition));
         }
         final RecordingExtent journal = journal();
         if (journal != null && journal.segmentBase(lastKept) > journal.startPosition()) {

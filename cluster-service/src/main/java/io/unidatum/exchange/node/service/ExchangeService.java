@@ -115,7 +115,12 @@ public final class ExchangeService implements BackgroundSnapshotService {
                 final long hash = SnapshotLoader.load(snapshotImage, machine, cluster.idleStrategy(), ctx.onCapacity());
                 ctx.snapshots()
                         .tracker()
-                        .onLoaded(cluster.logPosition(), machine.lastSequence(), hash, machine.encodingVersion());
+                        .onLoaded(
+                                cluster.logPosition(),
+                                machine.lastSequence(),
+                                machine.journalPosition(),
+                                hash,
+                                machine.encodingVersion());
             }
             LOGGER.info(
                     "state restored: snapshot={} sequence={} chainHash={}",

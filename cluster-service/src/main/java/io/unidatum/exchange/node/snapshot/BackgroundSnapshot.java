@@ -44,7 +44,12 @@ public final class BackgroundSnapshot {
     private final BooleanSupplier journalCheck;
     private final long logPosition;
     private final long sequence;
+    private final long journalPosition;
     private final int encodingVersion;
+
+    /** Whether the snapshot must leave time for commands. There are none without sessions, as in a complete stop. */
+    private final boolean isPaced;
+
     private boolean isCopying = true;
     private long stateHash;
     private volatile boolean isJournalDurable;
@@ -67,7 +72,9 @@ public final class BackgroundSnapshot {
         archiveContext = cluster.context().archiveContext().clone().idleStrategy(wait);
         logPosition = cluster.logPosition();
         sequence = machine.lastSequence();
+        journalPosition = machine.journalPosition();
         encodingVersion = machine.encodingVersion();
+        isPaced = !cluster.clientSessions().isEmpty();
     }
 
     /**
@@ -96,7 +103,7 @@ public final class BackgroundSnapshot {
             isJournalDurable = journalCheck.getAsBoolean();
         }
         final long nowNs = System.nanoTime();
-        if (!isCopying || !chunks.hasRoomForScan() || !throttle.isDue(nowNs)) {
+        if (!isCopying || !chunks.hasRoomForScan() || isPaced && !throttle.isDue(nowNs)) {
             return 0;
         }
         try {
@@ -145,7 +152,7 @@ public final class BackgroundSnapshot {
     private void run(final List<DirectBuffer> containerState) {
         try {
             final Recordings recordings = write(containerState);
-            ctx.tracker().onRecorded(logPosition, sequence, stateHash, encodingVersion);
+            ctx.tracker().onRecorded(logPosition, sequence, journalPosition, stateHash, encodingVersion);
             result.complete(recordings);
         } catch (final IOException | RuntimeException | Error ex) {
             result.completeExceptionally(ex);
@@ -180,14 +187,14 @@ public final class BackgroundSnapshot {
     private Recordings record(final List<DirectBuffer> containerState, final SnapshotSorter sorter) throws IOException {
         try (AeronArchive archive = AeronArchive.connect(archiveContext);
                 SnapshotRecording service = new SnapshotRecording(
-                        archive, ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT, wait);
+                        archive, ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT, wait, isPaced);
                 SnapshotRecording module = new SnapshotRecording(
-                        archive, ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT, wait)) {
+                        archive, ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT, wait, isPaced)) {
             service.start(containerState);
             final SnapshotTrailer trailer = new SnapshotTrailer(service);
             sorter.merge(trailer);
             // Freeing a large file at once would delay the flushes of the Raft log.
-            while (sorter.shrink()) {
+            while (isPaced && sorter.shrink()) {
                 LockSupport.parkNanos(SHRINK_INTERVAL_NS);
                 wait.checkRunning();
                 archive.checkForErrorResponse();

@@ -9,6 +9,7 @@ package io.unidatum.exchange.node.snapshot;
  *     never takes one.
  * @param pauseNs the time for which the last snapshot suspended the log.
  * @param logPosition the position of the last snapshot, which may be the one that the node started from.
+ * @param journalPosition the end of the journal at that position.
  * @param stateHash the hash of the whole state at that position.
  * @param encodingVersion the version in use at that position.
  */
@@ -20,8 +21,9 @@ public record SnapshotFacts(
         boolean inProgress,
         long logPosition,
         long sequence,
+        long journalPosition,
         long stateHash,
         int encodingVersion) {
     /** The value before the service has started. */
-    public static final SnapshotFacts NONE = new SnapshotFacts(0, 0, 0, 0, false, 0, 0, 0, 0);
+    public static final SnapshotFacts NONE = new SnapshotFacts(0, 0, 0, 0, false, 0, 0, 0, 0, 0);
 }

@@ -36,15 +36,17 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
     private final CountersReader counters;
     private final ExclusivePublication publication;
     private final SnapshotWait wait;
+    private final boolean isPaced;
     private long recordingId = Aeron.NULL_VALUE;
     private boolean isKept;
     private int counterId;
     private long recordedPosition;
     private long burstBeginNs = System.nanoTime();
 
-    SnapshotRecording(final AeronArchive archive, final int streamId, final SnapshotWait wait) {
+    SnapshotRecording(final AeronArchive archive, final int streamId, final SnapshotWait wait, final boolean isPaced) {
         this.archive = archive;
         this.wait = wait;
+        this.isPaced = isPaced;
         counters = archive.context().aeron().countersReader();
         publication = archive.context().aeron().addExclusivePublication(CHANNEL, streamId);
     }
@@ -70,7 +72,7 @@ final class SnapshotRecording implements SnapshotSink, AutoCloseable {
         if (!offer(buffer, offset, length)) {
             await("the archive to record", () -> offer(buffer, offset, length));
         }
-        if (publication.position() - recordedPosition >= BURST_LENGTH) {
+        if (isPaced && publication.position() - recordedPosition >= BURST_LENGTH) {
             awaitRecorded();
             LockSupport.parkNanos(burstBeginNs + BURST_INTERVAL_NS - System.nanoTime());
             burstBeginNs = System.nanoTime();

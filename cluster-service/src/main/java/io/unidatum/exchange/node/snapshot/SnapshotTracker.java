@@ -18,6 +18,7 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
     private long enteredNs = System.nanoTime();
     private long logPosition;
     private long sequence;
+    private long journalPosition;
     private long stateHash;
     private int encodingVersion;
 
@@ -50,9 +51,10 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
 
     /** Notes the snapshot that the node has started from, so that a restart does not hide it from comparison. */
     public synchronized void onLoaded(
-            final long position, final long lastSequence, final long hash, final int version) {
+            final long position, final long lastSequence, final long journalEnd, final long hash, final int version) {
         logPosition = position;
         sequence = lastSequence;
+        journalPosition = journalEnd;
         stateHash = hash;
         encodingVersion = version;
     }
@@ -67,6 +69,7 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
                 inProgress,
                 logPosition,
                 sequence,
+                journalPosition,
                 stateHash,
                 encodingVersion);
     }
@@ -75,9 +78,10 @@ public final class SnapshotTracker extends BackgroundSnapshotTracker {
         current = snapshot;
     }
 
-    synchronized void onRecorded(final long position, final long lastSequence, final long hash, final int version) {
+    synchronized void onRecorded(
+            final long position, final long lastSequence, final long journalEnd, final long hash, final int version) {
         recorded++;
-        onLoaded(position, lastSequence, hash, version);
+        onLoaded(position, lastSequence, journalEnd, hash, version);
     }
 
     synchronized void onStopped() {

@@ -35,7 +35,7 @@ record SnapshotFollower(
             folder.enter(log -> copy.enterSnapshot(log, member));
             final Trimmer trimmer = new Trimmer(recordings.local());
             trimmer.list();
-            trimmer.trim(folder.snapshots(), floorPosition);
+            trimmer.trim(folder.snapshots(), floorPosition, Long.MAX_VALUE);
         }
     }
 

@@ -14,6 +14,7 @@ import org.agrona.concurrent.IdleStrategy;
 public final class SleepingRunner implements AutoCloseable {
     private final AgentRunner runner;
     private final Thread thread;
+    private volatile boolean isWoken;
     private volatile boolean isClosing;
 
     private SleepingRunner(final long sleepNs, final ErrorHandler errorHandler, final Agent agent) {
@@ -26,11 +27,17 @@ public final class SleepingRunner implements AutoCloseable {
         return new SleepingRunner(TimeUnit.MILLISECONDS.toNanos(sleepMs), errorHandler, agent);
     }
 
+    /** Ends the current sleep, or skips the next one. Thread safe. */
+    public void wake() {
+        isWoken = true;
+        LockSupport.unpark(thread);
+    }
+
     /** Waits for the current duty cycle to end, and closes the agent. */
     @Override
     public void close() {
         isClosing = true;
-        LockSupport.unpark(thread);
+        wake();
         runner.close();
     }
 
@@ -50,10 +57,11 @@ public final class SleepingRunner implements AutoCloseable {
 
         @Override
         public void idle() {
-            // A wait inside the duty cycle may have consumed the signal from close().
-            if (!isClosing) {
+            // A wait inside the duty cycle may have consumed the signal from wake().
+            if (!isClosing && !isWoken) {
                 LockSupport.parkNanos(sleepNs);
             }
+            isWoken = false;
         }
 
         @Override

@@ -56,24 +56,61 @@ class SnapshotListTest {
 
     @Test
     void shouldBeDueByAgeOrByTheLogsGrowth() {
-        final SnapshotSchedule schedule = new SnapshotSchedule(HOUR, 500);
+        final SnapshotSchedule schedule = new SnapshotSchedule(HOUR, 500, 0);
         final SnapshotList list = new SnapshotList(List.of(new Snapshot(1_000, 5 * HOUR, 1, 0)), 7, HOUR);
-        assertThat(schedule.isDue(list, 1_499, 6 * HOUR - 1)).isFalse();
-        assertThat(schedule.isDue(list, 1_500, 5 * HOUR)).isTrue();
-        assertThat(schedule.isDue(list, 1_001, 6 * HOUR)).isTrue();
-        assertThat(schedule.isDue(list, 1_000, 9 * HOUR)).isFalse();
-        assertThat(new SnapshotSchedule(0, 0).isDue(list, 9_999, 99 * HOUR)).isFalse();
+        assertThat(schedule.isDue(list, 1_499, 9_999, 6 * HOUR - 1)).isFalse();
+        assertThat(schedule.isDue(list, 1_500, 9_999, 5 * HOUR)).isTrue();
+        assertThat(schedule.isDue(list, 1_001, 9_999, 6 * HOUR)).isTrue();
+        assertThat(schedule.isDue(list, 1_000, 9_999, 9 * HOUR)).isFalse();
+        assertThat(new SnapshotSchedule(0, 0, 0).isDue(list, 9_999, 9_999, 99 * HOUR))
+                .isFalse();
     }
 
     @Test
     void shouldCountTheFirstFromTheFirstTermOn() {
-        final SnapshotSchedule schedule = new SnapshotSchedule(HOUR, 500);
+        final SnapshotSchedule schedule = new SnapshotSchedule(HOUR, 500, 0);
         final SnapshotList list = new SnapshotList(List.of(), 7, HOUR);
-        assertThat(schedule.isDue(list, 96, 2 * HOUR - 1)).isFalse();
-        assertThat(schedule.isDue(list, 96, 2 * HOUR)).isTrue();
-        assertThat(schedule.isDue(list, 500, HOUR)).isTrue();
-        assertThat(schedule.isDue(new SnapshotList(List.of(), -1, 0), 96, 99 * HOUR))
+        assertThat(schedule.isDue(list, 96, 9_999, 2 * HOUR - 1)).isFalse();
+        assertThat(schedule.isDue(list, 96, 9_999, 2 * HOUR)).isTrue();
+        assertThat(schedule.isDue(list, 500, 9_999, HOUR)).isTrue();
+        assertThat(schedule.isDue(new SnapshotList(List.of(), -1, 0), 96, 9_999, 99 * HOUR))
                 .isFalse();
+    }
+
+    @Test
+    void shouldBeDueByTheJournalsGrowthButLessOftenForALargeState() {
+        final HousekeepingContext ctx = new HousekeepingContext();
+        ctx.snapshotJournalBytes = 800;
+        final SnapshotList list = new SnapshotList(List.of(new Snapshot(1_000, HOUR, 1, 0)), 7, HOUR);
+
+        assertThat(SnapshotSchedule.regular(ctx, 100).isDue(list, 1_001, 799, HOUR))
+                .isFalse();
+        assertThat(SnapshotSchedule.regular(ctx, 100).isDue(list, 1_001, 800, HOUR))
+                .isTrue();
+        assertThat(SnapshotSchedule.regular(ctx, 500).isDue(list, 1_001, 999, HOUR))
+                .isFalse();
+        assertThat(SnapshotSchedule.regular(ctx, 500).isDue(list, 1_001, 1_000, HOUR))
+                .isTrue();
+        ctx.snapshotJournalBytes = 0;
+        assertThat(SnapshotSchedule.regular(ctx, 500).isDue(list, 1_001, 9_999, HOUR))
+                .isFalse();
+    }
+
+    @Test
+    void shouldKeepAFullPeriodOfTheLogHoweverManySnapshotsAreTaken() {
+        final SnapshotList list = new SnapshotList(
+                List.of(
+                        new Snapshot(1_000, 5 * HOUR, 7, 6),
+                        new Snapshot(900, 5 * HOUR - 1, 5, 4),
+                        new Snapshot(800, 4 * HOUR, 3, 2),
+                        new Snapshot(500, 3 * HOUR, 1, 0)),
+                9,
+                HOUR);
+
+        assertThat(new SnapshotSchedule(HOUR, 500, 1).keptLogPosition(list)).isEqualTo(800);
+        assertThat(new SnapshotSchedule(0, 500, 1).keptLogPosition(list)).isEqualTo(500);
+        assertThat(new SnapshotSchedule(3 * HOUR, 501, 1).keptLogPosition(list)).isZero();
+        assertThat(new SnapshotSchedule(0, 0, 1).keptLogPosition(list)).isEqualTo(Long.MAX_VALUE);
     }
 
     private static void take(

@@ -99,7 +99,7 @@ public class NodeCommand extends ClusterCommand implements ProcessCommand {
     AutoCloseable launch(final Serving serving, final ExchangeNodeContext ctx) throws IOException {
         final ExchangeNode running = ExchangeNode.launch(ctx);
         Daemons.start("node-watch", () -> watch(running, serving));
-        return running;
+        return running::stop;
     }
 
     private ExchangeNodeContext context() {

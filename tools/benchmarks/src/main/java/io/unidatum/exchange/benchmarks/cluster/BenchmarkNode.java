@@ -71,6 +71,7 @@ public final class BenchmarkNode {
         ctx.fileSyncLevel = Flush.baselineLevel(settings);
         // Disable snapshots, which would slow the exchange but not the echo service.
         ctx.housekeeping.snapshotLogBytes = 0;
+        ctx.housekeeping.snapshotJournalBytes = 0;
         ctx.housekeeping.snapshotIntervalNs = 0;
         if (settings.word(SERVICE, EXCHANGE).equals(ECHO)) {
             final int frameLength = settings.count(FRAME_LENGTH, 256, Long.BYTES);

@@ -41,6 +41,9 @@ final class LocalExchange {
     private static final int STOP_NODES = 3;
     private static final int STOP_SERVERS = 4;
 
+    /** The time that a stopping node needs after its snapshot, to hand over and to close its files. */
+    private static final int NODE_CLOSE_S = 3;
+
     /** Processes off the trading path. They run at a lower priority, and catch up when the machine is less busy. */
     private static final Set<String> LOW_PRIORITY = Set.of(
             ProcessNames.LEDGER,
@@ -446,6 +449,8 @@ final class LocalExchange {
         values.put("CLUSTER_HOSTS", hosts);
         values.put("ENABLE_TEST_ACCOUNTS", Boolean.toString(testAccounts()));
         unlessGiven(values, "OWN_HOST", host);
+        final int snapshotSeconds = Math.max(0, options.run.stopTimeoutSeconds - NODE_CLOSE_S);
+        unlessGiven(values, "SNAPSHOT_ON_STOP_S", Integer.toString(snapshotSeconds));
         unlessGiven(values, "POSTGRES_HOST", host);
         unlessGiven(values, "REDIS_HOST", host);
         final int publishers = options.copies.marketDataPublishers;

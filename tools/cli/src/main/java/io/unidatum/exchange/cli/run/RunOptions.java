@@ -30,6 +30,7 @@ import io.unidatum.exchange.devnet.DecoinDevnetContext;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
 import io.unidatum.exchange.marketdata.MarketDataContext;
+import io.unidatum.exchange.node.disk.HousekeepingContext;
 import io.unidatum.exchange.vault.VaultContext;
 import picocli.CommandLine.Mixin;
 
@@ -52,6 +53,10 @@ final class RunOptions {
 
     @Mixin
     ClusterSettings cluster;
+
+    @Mixin
+    private final ComponentSettings<HousekeepingContext> housekeeping =
+            new ComponentSettings<>(new HousekeepingContext());
 
     @Mixin
     FirstSiteSettings firstSite;

@@ -100,6 +100,7 @@ final class Rehearsal {
         // A second snapshot would let the node trim journal that the ledger has yet to read.
         ctx.housekeeping.snapshotIntervalNs = 0;
         ctx.housekeeping.snapshotLogBytes = 0;
+        ctx.housekeeping.snapshotJournalBytes = 0;
         return ctx;
     }
 
