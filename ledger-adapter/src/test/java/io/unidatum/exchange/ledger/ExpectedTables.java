@@ -124,6 +124,22 @@ public final class ExpectedTables {
                         .toList());
         compare(
                 found,
+                "second_candles",
+                expected.seconds.entrySet().stream()
+                        .map(entry -> entry.getKey() + "|" + entry.getValue())
+                        .sorted(),
+                postgres
+                        .query(
+                                database,
+                                "SELECT instrument_id, extract(epoch FROM start)::bigint, open, high, low, close,"
+                                        + " volume, notional, trades, last_trade_id, taker_buy_volume,"
+                                        + " taker_buy_notional FROM second_candles, second_candles_position"
+                                        + " WHERE NOT unsummed_trades && int8range(first_trade_id, last_trade_id + 1)")
+                        .stream()
+                        .sorted()
+                        .toList());
+        compare(
+                found,
                 "withdrawals",
                 expected.withdrawals.values().stream().map(PlainLedger.Withdrawal::toString),
                 postgres.query(

@@ -109,6 +109,7 @@ class MigrationTest {
         market.trade(50);
         market.cancelAll();
         catchUp(market, migrated);
+        sumUpSeconds(migrated);
         assertThat(ExpectedTables.differences(
                         market.journal(), market.journal().end().sequence(), postgres, migrated))
                 .isEmpty();
@@ -151,6 +152,7 @@ class MigrationTest {
             assertThat(rows(old, "balance_differences")).isEmpty();
             assertThat(archive.restore(Instant.EPOCH, Instant.now())).isPositive();
         }
+        sumUpSeconds(old);
         assertThat(ExpectedTables.differences(
                         market.journal(), market.journal().end().sequence(), postgres, old))
                 .isEmpty();
@@ -213,6 +215,11 @@ class MigrationTest {
 
     private List<String> positions(final String database) throws SQLException {
         return postgres.query(database, "SELECT * FROM positions ORDER BY 1, 2");
+    }
+
+    /** Does the adapter's background work on the trades that predate the stored seconds. */
+    private void sumUpSeconds(final String database) throws SQLException {
+        postgres.execute(database, "DO $$ BEGIN WHILE NOT sum_up_seconds(20) LOOP END LOOP; END $$");
     }
 
     private void copyAll(final String from, final String to) throws SQLException {

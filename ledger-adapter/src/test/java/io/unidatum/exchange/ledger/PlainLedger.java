@@ -44,6 +44,7 @@ final class PlainLedger implements JournalHandler {
     final List<String> auctions = new ArrayList<>();
     final Map<String, Position> positions = new TreeMap<>();
     final Map<String, Candle> candles = new TreeMap<>();
+    final Map<String, Candle> seconds = new TreeMap<>();
     final Map<Long, Withdrawal> withdrawals = new TreeMap<>();
     private boolean countsPositions;
     private final long lastSequence;
@@ -187,6 +188,9 @@ final class PlainLedger implements JournalHandler {
                         + (event.kind() == TradeKind.AUCTION ? 2 : 1));
         final long minute = Math.floorDiv(time, 60_000_000_000L);
         candles.computeIfAbsent(event.instrumentId() + "|" + minute, key -> new Candle(event.price()))
+                .add(event);
+        final long second = Math.floorDiv(time, 1_000_000_000L);
+        seconds.computeIfAbsent(event.instrumentId() + "|" + second, key -> new Candle(event.price()))
                 .add(event);
         if (countsPositions) {
             final boolean takerBuys = event.takerSide() == Side.BUY;

@@ -25,12 +25,15 @@ import org.slf4j.LoggerFactory;
  * Sums up revenue, builds pending indexes, merges archived partitions and archives old periods on the operator's
  * schedule, while this adapter is the active one. A standby that takes over terminates this process's connections, and
  * with them its work. Thread safe.
+ *
+ * <p>A standby also catches up on {@link SecondCandles}, because the active adapter may be of an earlier release.
  */
 public final class HistoryMaintenance implements LedgerCompanion {
     private static final Logger LOGGER = LoggerFactory.getLogger(HistoryMaintenance.class);
     private static final long TICK_S = 60;
     private static final int MAX_SKIPPED_TICKS = 60;
     private static final Duration REVENUE_TIME_PER_TICK = Duration.ofSeconds(20);
+    private static final Duration CANDLE_TIME_PER_TICK = Duration.ofSeconds(20);
     /**
      * The number of failures after which health is reported as degraded. Occasional failures are normal: a backup may
      * be running, or the first reconciliation may not have finished.
@@ -92,6 +95,7 @@ public final class HistoryMaintenance implements LedgerCompanion {
             return;
         }
         try {
+            sumUpSeconds();
             if (terms.current().isPresent()) {
                 sumUpRevenue();
                 maintain();
@@ -106,6 +110,12 @@ public final class HistoryMaintenance implements LedgerCompanion {
             if (!thread.isShutdown()) {
                 LOGGER.warn("event=history_maintenance_failed reason=\"{}\"", problem);
             }
+        }
+    }
+
+    private void sumUpSeconds() throws SQLException {
+        try (Connection connection = source.get().getConnection()) {
+            SecondCandles.catchUp(connection, CANDLE_TIME_PER_TICK);
         }
     }
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A query for candles. The ledger stores one-minute candles, and longer ones for completed periods. One-second candles
- * are computed from trades. Immutable.
+ * A query for candles. The ledger stores the candles of seconds and minutes, and longer ones for completed periods.
+ * Immutable.
  *
  * @param fromNs the earliest start time, or {@link TradingHistory#LATEST} for the most recent candles.
  * @param beforeNs the exclusive upper bound on start times.
@@ -27,16 +27,32 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
             + " FROM candles WHERE instrument_id = ? AND minute >= ? AND minute < ? ORDER BY minute";
     private static final String LONG = "SELECT start, " + COLUMNS
             + " FROM long_candles WHERE instrument_id = ? AND minutes = ? AND start >= ? AND start < ? ORDER BY start";
+
+    /**
+     * Merges the stored seconds with the trades that they do not include yet. This is one statement, because the ledger
+     * may add those trades at any time. For the choice of the trades' index, see {@link TradeRows}.
+     */
     private static final String SECONDS = """
-            SELECT date_trunc('second', traded_at) AS start, (array_agg(price ORDER BY trade_id))[1] AS open,
-              max(price) AS high, min(price) AS low, (array_agg(price ORDER BY trade_id DESC))[1] AS close,
-              sum(quantity) AS volume, sum(notional) AS notional, count(*) AS trades, max(trade_id) AS last_trade_id,
-              coalesce(sum(quantity) FILTER (WHERE taker_side = 1), 0) AS taker_buy_volume,
-              coalesce(sum(notional) FILTER (WHERE taker_side = 1), 0) AS taker_buy_notional
-            FROM trades
-            WHERE instrument_id = ? AND trade_id >= ? AND trade_id < ? AND traded_at >= ? AND traded_at < ?
-            GROUP BY 1 ORDER BY 1
-            """;
+            SELECT start, (min(ARRAY[first_trade_id, open]))[2] AS open, max(high) AS high, min(low) AS low,
+              (max(ARRAY[last_trade_id, close]))[2] AS close, sum(volume) AS volume, sum(notional) AS notional,
+              sum(trades) AS trades, max(last_trade_id) AS last_trade_id, sum(taker_buy_volume) AS taker_buy_volume,
+              sum(taker_buy_notional) AS taker_buy_notional
+            FROM (
+              SELECT start, first_trade_id, %s
+              FROM second_candles WHERE instrument_id = ? AND start >= ? AND start < ?
+              UNION ALL
+              SELECT date_trunc('second', traded_at), trade_id, price, price, price, price, quantity, t.notional, 1,
+                trade_id, CASE taker_side WHEN 1 THEN quantity ELSE 0 END,
+                CASE taker_side WHEN 1 THEN t.notional ELSE 0 END
+              FROM unnest((SELECT unsummed_trades * int8multirange(int8range(?, ?)) FROM second_candles_position)) ids,
+                LATERAL (
+                  SELECT * FROM trades
+                  WHERE instrument_id = ANY (?) AND trade_id >= lower(ids) AND trade_id < upper(ids)
+                    AND traded_at >= ? AND traded_at < ?
+                  ORDER BY instrument_id, trade_id) t) parts
+            GROUP BY start ORDER BY start
+            """.formatted(COLUMNS);
+
     private static final String PERIOD = "SELECT minutes, greatest(summed_until, 'epoch') AS summed_until"
             + " FROM candle_periods WHERE minutes <= ? AND ? % minutes = 0 ORDER BY minutes DESC LIMIT 1";
     private static final String LAST_BEFORE =
@@ -70,7 +86,7 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
 
     /**
      * Fails with HISTORY_ARCHIVED if trades in the requested window have been archived. This affects only
-     * one-second candles, which are computed from trades. Longer candles are stored and never archived.
+     * one-second candles, which are removed with their trades. Longer candles are never archived.
      */
     private void requireTrades(final Connection connection) throws SQLException {
         final CandleWindow requested = CandleWindow.of(interval, fromNs, beforeNs, limit, 0, nowNs);
@@ -95,7 +111,9 @@ record CandleQuery(int instrumentId, CandleInterval interval, long fromNs, long 
         final Span span =
                 TimedTable.TRADES.bounded(connection, Span.newest(0).during(window.firstNs(), window.endNs()));
         query(connection, SECONDS)
-                .with(span.fromId(), span.beforeId())
+                .with(TimeBounds.time(window.firstNs()), TimeBounds.time(window.endNs()))
+                .with(span.fromId(), Math.max(span.fromId(), span.beforeId()))
+                .with(TradeRows.only(connection, Integer.toUnsignedLong(instrumentId)))
                 .with(TimeBounds.time(window.firstNs()), TimeBounds.time(window.endNs()))
                 .each(rows -> series.add(candle(rows, TimeUnit.SECONDS.toNanos(1))));
     }
