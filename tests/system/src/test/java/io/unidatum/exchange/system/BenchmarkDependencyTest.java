@@ -43,9 +43,9 @@ class BenchmarkDependencyTest {
                     .and(resideOutsideOfPackages(ROOT + "gateway.core.history", ROOT + "gateway.core.view")));
 
     @ArchTest
-    static final ArchRule ONLY_PATH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
+    static final ArchRule ONLY_PATH_WIDTH_AND_CAPACITY_KNOW_A_RUNNING_EXCHANGE = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.capacity")
+            .resideOutsideOfPackages(ROOT + "benchmarks.path", ROOT + "benchmarks.width", ROOT + "benchmarks.capacity")
             .and()
             .doNotHaveFullyQualifiedName(DISTRIBUTION)
             .should()

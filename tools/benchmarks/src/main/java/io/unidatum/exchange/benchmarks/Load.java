@@ -37,6 +37,7 @@ public final class Load {
         private final int commands;
         private Load load;
         private long sinceNs;
+        private long sentNs;
         private int open;
         private boolean isRefused;
 
@@ -82,6 +83,7 @@ public final class Load {
         private void send(final Load by, final long fromNs) {
             load = by;
             sinceNs = fromNs;
+            sentNs = System.nanoTime();
             open = commands;
             isRefused = false;
             while (!send()) {
@@ -168,7 +170,7 @@ public final class Load {
 
     private synchronized void giveUp(final Line line) {
         for (int i = 0; i < line.commands; i++) {
-            sample.failed();
+            sample.gaveUp();
         }
         free.add(line);
         finished.countDown();
@@ -182,6 +184,9 @@ public final class Load {
                 sample.refusalLatency(nowNs - line.sinceNs);
             } else if (isTimed) {
                 sample.latency(nowNs - line.sinceNs);
+            }
+            if (isTimed) {
+                sample.latencyFromSending(nowNs - line.sentNs, line.isRefused);
             }
             sample.duration(nowNs - startNs);
         }

@@ -9,10 +9,13 @@ public final class Sample {
 
     private final Histogram latency = new Histogram(MAX_LATENCY_NS, 3);
     private final Histogram refusalLatency = new Histogram(MAX_LATENCY_NS, 3);
+    private final Histogram latencyFromSending = new Histogram(MAX_LATENCY_NS, 3);
+    private final Histogram refusalLatencyFromSending = new Histogram(MAX_LATENCY_NS, 3);
     private long answered;
     private long rejected;
     private long refused;
     private long failed;
+    private long unsent;
     private long durationNs;
 
     /** Counts a response. */
@@ -31,6 +34,16 @@ public final class Sample {
     public void failed() {
         failed++;
         latency.recordValue(MAX_LATENCY_NS);
+    }
+
+    /** Counts a request that the load generator gave up, because it had fallen too far behind its schedule. */
+    public void gaveUp() {
+        unsent++;
+    }
+
+    /** Records the part of a latency, in ns, that followed the request's wait in the load generator. */
+    public void latencyFromSending(final long ns, final boolean isRefused) {
+        (isRefused ? refusalLatencyFromSending : latencyFromSending).recordValue(Math.min(ns, MAX_LATENCY_NS));
     }
 
     /** Records a latency in ns. */
@@ -52,10 +65,13 @@ public final class Sample {
     public void add(final Sample next) {
         latency.add(next.latency);
         refusalLatency.add(next.refusalLatency);
+        latencyFromSending.add(next.latencyFromSending);
+        refusalLatencyFromSending.add(next.refusalLatencyFromSending);
         answered += next.answered;
         rejected += next.rejected;
         refused += next.refused;
         failed += next.failed;
+        unsent += next.unsent;
         durationNs += next.durationNs;
     }
 
@@ -67,6 +83,16 @@ public final class Sample {
     /** A percentile of the refusals' latencies, in microseconds. */
     public double refusalMicros(final double percentile) {
         return refusalLatency.getValueAtPercentile(percentile) / 1e3;
+    }
+
+    /** A percentile of the latencies from sending, in microseconds. */
+    public double microsFromSending(final double percentile) {
+        return latencyFromSending.getValueAtPercentile(percentile) / 1e3;
+    }
+
+    /** A percentile of the refusals' latencies from sending, in microseconds. */
+    public double refusalMicrosFromSending(final double percentile) {
+        return refusalLatencyFromSending.getValueAtPercentile(percentile) / 1e3;
     }
 
     public long durationNs() {
@@ -89,7 +115,7 @@ public final class Sample {
     }
 
     public long requests() {
-        return answered + failed;
+        return answered + failed + unsent;
     }
 
     public long accepted() {
@@ -103,6 +129,11 @@ public final class Sample {
 
     public long rejects() {
         return rejected;
+    }
+
+    /** Returns the number of requests that the load generator gave up. */
+    public long unsent() {
+        return unsent;
     }
 
     /** Returns the number of requests that got no response. */

@@ -21,6 +21,14 @@ class LoadTest {
     }
 
     @Test
+    void shouldLeaveTheDelayOutOfTheLatencyFromSending() throws InterruptedException {
+        final Sample sample = Load.open(List.of(new Refusing()), Schedule.random(1, 1_000));
+
+        assertThat(sample.refusalMicrosFromSending(50)).isPositive().isLessThan(sample.refusalMicros(50));
+        assertThat(sample.microsFromSending(100)).isZero();
+    }
+
+    @Test
     void shouldTimeRefusalsApartFromAcceptedOrders() throws InterruptedException {
         final Sample sample = Load.open(List.of(new Refusing()), Schedule.even(MS, 3 * MS));
 
@@ -40,10 +48,11 @@ class LoadTest {
     }
 
     @Test
-    void shouldCountEveryCommandOfAnOverdueRequestAsFailed() throws InterruptedException {
+    void shouldCountEveryCommandOfAnOverdueRequestAsUnsent() throws InterruptedException {
         final Sample sample = Load.open(List.of(new Refusing()), new Schedule(EVEN, MS, 3 * MS, 1, 0, -1));
 
-        assertThat(List.of(sample.failures(), sample.responses())).containsExactly(6L, 0L);
+        assertThat(List.of(sample.requests(), sample.unsent(), sample.responses()))
+                .containsExactly(6L, 6L, 0L);
     }
 
     private static final class Refusing extends Load.Line {

@@ -57,7 +57,13 @@ public final class RestDriver {
 
     /** Sends a request and waits for the response, whatever its content type. */
     public HttpResponse<String> callRaw(final RestRequest request) throws IOException, InterruptedException {
-        return http.send(encode(request), HttpResponse.BodyHandlers.ofString());
+        return call(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Sends a request, and reads the response in the caller's way. */
+    public <T> HttpResponse<T> call(final RestRequest request, final HttpResponse.BodyHandler<T> handler)
+            throws IOException, InterruptedException {
+        return http.send(encode(request), handler);
     }
 
     /** Sends a request without waiting. The future fails only if the transport does. */

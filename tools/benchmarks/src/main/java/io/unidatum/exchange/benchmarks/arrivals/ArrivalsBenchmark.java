@@ -18,7 +18,7 @@ import java.util.List;
 public final class ArrivalsBenchmark {
     private final Settings settings = Settings.ofEnvironment();
     private final ArrivalsPlan plan = ArrivalsPlan.of(settings);
-    private final int rounds = settings.count("TURNS", 5, 1);
+    private final int rounds = settings.count("TURNS", 3, 1);
 
     private ArrivalsBenchmark() {}
 
@@ -45,7 +45,6 @@ public final class ArrivalsBenchmark {
         try (Cleanup cleanup = new Cleanup()) {
             final DurableExchange exchange =
                     DurableExchange.start(contender.build(), cleanup.folder(settings, "bench-arrivals"), cleanup);
-            exchange.raiseCapacity();
             contender.figures().putAll(new ArrivalsTurn(exchange, plan).run());
         }
     }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.arrivals;
 
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.path.Limits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,7 @@ record ArrivalsPlan(List<Protocol> protocols, List<Integer> rates, long warmUpNs
         if (rates.isEmpty() || !rates.stream().allMatch(rate -> rate.matches("[1-9][0-9]{0,4}"))) {
             throw new IllegalArgumentException("RATES must be orders per second from 1 to 99999, separated by commas");
         }
-        final long seconds = settings.number("DURATION_S", 15, 1);
+        final long seconds = settings.number("DURATION_S", Limits.LOAD_S, 1);
         if (seconds > MAX_DURATION_S) {
             throw new IllegalArgumentException("DURATION_S=" + seconds + " must be at most " + MAX_DURATION_S);
         }

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
+import io.unidatum.exchange.benchmarks.path.BulkSender;
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClientDriverContext;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.capacity;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.unidatum.exchange.benchmarks.path.BulkSender;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestResponse;

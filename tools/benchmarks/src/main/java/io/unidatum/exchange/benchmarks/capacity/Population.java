@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
+import io.unidatum.exchange.benchmarks.path.BulkSender;
 import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.Hash256;

@@ -18,12 +18,12 @@ import io.unidatum.exchange.benchmarks.model.ModelProgram;
 import io.unidatum.exchange.benchmarks.page.PageProgram;
 import io.unidatum.exchange.benchmarks.path.DurablePathBenchmark;
 import io.unidatum.exchange.benchmarks.path.FeedProgram;
-import io.unidatum.exchange.benchmarks.path.HistoryProgram;
 import io.unidatum.exchange.benchmarks.path.PathProgram;
 import io.unidatum.exchange.benchmarks.retention.PagingProgram;
 import io.unidatum.exchange.benchmarks.retention.RetentionProgram;
 import io.unidatum.exchange.benchmarks.settlement.SettlementBenchmark;
 import io.unidatum.exchange.benchmarks.view.ViewProgram;
+import io.unidatum.exchange.benchmarks.width.WidthBenchmark;
 import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
 import java.util.List;
@@ -170,10 +170,11 @@ public final class Benchmarks implements TaskCatalogue {
                         "The exchange as 'run' starts it, over REST, binary port and WebSocket, beside a bare server",
                         """
                         PART         idle, rest_pause, rest, rest64, rest_open, binary_pause, binary, batch20, fix,
-                                     fix32, fix_open, signed_open, spot_open, trades1, trades100, trades1000, several
+                                     fix32, fix_open, spot_open, trades1, trades100, trades1000, several
                                      of them separated by commas, or all; default: all
                         TURNS        turns of the exchange and of the bare handler; default: 2
-                        DURATION_S   seconds per part; default: 4
+                        DURATION_S   seconds per part that measures latency; default: 4
+                        LOAD_S       seconds per part that measures throughput; default: 40
                         WARMUP_S     seconds of warm-up before the first part of a turn; default: 4
                         PAUSES       pauses of a second, each followed by an order; default: 8
                         RATE         orders per second in the parts that end in _open; default: 500
@@ -185,9 +186,9 @@ public final class Benchmarks implements TaskCatalogue {
                         FOLDER       folder for all data; default: a temporary one
                         FROM         a commit or a distribution's folder: that build and this one take turns at
                                      FILE_SYNC_LEVEL=1; none: this build alone. The parts are then rest64, lone, idle
-                                     and binary, and the defaults TURNS=3, WARMUP_S=55, DURATION_S=10 and TRADES=50;
+                                     and binary, and the defaults TURNS=3, WARMUP_S=60, DURATION_S=10 and TRADES=50;
                                      SESSIONS counts pairs. The part commit, from a trade's commit to a subscriber,
-                                     runs only if it is named, and needs a build from 0.5.0 on
+                                     runs only if it is named
                         PREPARE      no: with FROM, do not bring the builds' class caches up to date; default: yes
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
@@ -202,9 +203,10 @@ public final class Benchmarks implements TaskCatalogue {
                                      cases. A case is named CHANNEL_SUBSCRIBERS_LOAD, such as book_1000_half, and some
                                      of these words select all cases that have them. The channels are trades, book,
                                      level3, complete, sbe and fills; the loads are light and half. Default: all
-                        SUBSCRIBERS  the larger audience; the other is 1; default: 1000
+                        SUBSCRIBERS  the larger audience; the other is 1; fills has at most 100; default: 1000
                         SAMPLES      updates that each case times; default: 2000
                         DURATION_S   seconds after which a case ends with fewer samples; default: 120
+                        LOAD_S       seconds for which the throughput is measured; default: 40
                         WARMUP_S     seconds of warm-up of each build; default: 40
                         TURNS        turns of each build; default: 1
                         FROM         a commit or a distribution's folder: that build also runs beside this one
@@ -222,9 +224,9 @@ public final class Benchmarks implements TaskCatalogue {
                         """
                         PART        binary, rest or all; default: all
                         RATES       orders per second, separated by commas; default: 100,2000,5000
-                        DURATION_S  seconds per protocol and rate, and at rest; at most 60; default: 15
+                        DURATION_S  seconds per protocol and rate, and at rest; at most 60; default: 40
                         WARMUP_S    seconds of warm-up over the binary port; REST gets twice as many; default: 30
-                        TURNS       turns of each build, each with a new exchange; default: 5
+                        TURNS       turns of each build, each with a new exchange; default: 3
                         FROM        a commit or a distribution's folder: that build and this one take turns
                         PREPARE     no: do not bring the builds' class caches up to date; default: yes
                         FOLDER      folder for all data; default: a temporary one
@@ -240,7 +242,8 @@ public final class Benchmarks implements TaskCatalogue {
                         PART         rest, binary or all; default: all
                         LOADS        percentages of the sustainable load; default: 10,25,50,75,90,110,150,200
                         RATE         the sustainable load in orders per second; default: measured
-                        DURATION_S   timed seconds per load, twice as many from 200 %; default: 4
+                        DURATION_S   timed seconds per load below 200 %; default: 4
+                        LOAD_S       timed seconds of the sustainable load, and of loads from 200 %; default: 40
                         TURNS        turns at 200 % over REST, each after finding the sustainable load; default: 5
                         ONSET_S      seconds before a load above 100 % is timed, twice as many from 200 %; default: 5
                         WARMUP_S     seconds of warm-up over REST; the binary port gets a third as many; default: 66
@@ -286,18 +289,27 @@ public final class Benchmarks implements TaskCatalogue {
                         // Each build's launcher supplies the options of its adapter.
                         "-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
-                        "history",
-                        "Pages of 1,000 trades and candles over REST with millions stored, beside a scan",
+                        "width",
+                        "Every operation of every interface, at a usual size and at ten times that; the worst first",
                         """
-                        TRADES  trades stored before the measurement; default: 10000000
-                        DAYS    days with a candle per minute; default: 1000
-                        PAGES   pages of each kind; default: 200
-                        FOLDER  folder for all data; default: a temporary one
+                        The first five settings give the large size. The usual size has a tenth of each.
+                        MARKETS      markets, in all of which the measured account trades; default: 40
+                        DAYS         days over which the trades are spread; 0: none; default: 100
+                        ACCOUNTS     other customers; default: 1000
+                        TRADES       trades, all of the measured account, at least 10000; default: 1000000
+                        ORDERS       open orders of the measured account; default: 10000
+                        OPERATIONS   regular expression of the operations, such as ^fix or Fills; default: all
+                        DURATION_MS  time for which each script of operations is repeated; default: 1000
+                        ROWS         operations in each list of the worst; default: 20
+                        The SDKs need clients/build to have run
+                        FROM         a commit from 0.6.0 on, or a distribution's folder: that build is measured too
+                        PREPARE      no: do not bring the builds' class caches up to date; default: yes
+                        FOLDER       folder for all data; default: a temporary one
                         All settings of the exchange itself apply as well, except ports and DATA_DIR
                         POSTGRES_HOME: a folder with bin/postgres, to run instead of the embedded PostgreSQL
                         """,
-                        HistoryProgram.class,
-                        "-Xmx256m -XX:+UseSerialGC"),
+                        WidthBenchmark.class,
+                        "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
                 forked(
                         "retention",
                         "Reconciliation, history requests, archive and restore on 20 months of generated history",
@@ -312,13 +324,9 @@ public final class Benchmarks implements TaskCatalogue {
                         "-Xmx1g -XX:+UseSerialGC"),
                 forked(
                         "paging",
-                        "Pages of fills, orders and entries with many markets, and after a year of daily partitions",
+                        "Pages of fills, orders and entries after a year of daily partitions, archived or not",
                         """
-                        PART       markets, days, or all; default: all
                         MARKETS    markets, in all of which the busy account trades; default: 200
-                        TRADES     trades for markets, with up to 1 kB each; default: 10000000
-                        FROM       a commit or a distribution's folder: in markets, that build and this one take
-                                   turns; default: none
                         DAYS       days that are archived, before yesterday and today; default: 365
                         DAY_TRADES trades on each of these days; default: 500
                         TURNS      measured turns of each page; default: 15

@@ -29,7 +29,6 @@ final class CurveExchange {
         this.settings = settings;
         this.plan = plan;
         exchange = DurableExchange.start(build, cleanup.folder(settings, "bench-curve"), cleanup);
-        exchange.raiseCapacity();
         for (final Protocol protocol : plan.protocols()) {
             warmUp(protocol);
             rehearseOverload(protocol);
@@ -63,7 +62,7 @@ final class CurveExchange {
         }
         try (Traders traders = protocol.saturating(exchange)) {
             exchange.catchUp(traders.closed(0));
-            final Throughput result = exchange.catchUp(traders.closed(plan.timedNs(OverloadVerdict.PERCENT)));
+            final Throughput result = exchange.catchUp(traders.closed(plan.loadNs()));
             if (result.sample().accepted() == 0) {
                 throw new IllegalStateException("the exchange accepted no order");
             }
@@ -81,10 +80,11 @@ final class CurveExchange {
     List<CurvePoint> steps(final Protocol protocol, final ClosedLoopRates capacity, final List<Integer> percents)
             throws IOException, InterruptedException {
         final List<CurvePoint> steps = new ArrayList<>();
-        try (Traders traders = protocol.crowd(exchange, settings)) {
-            // A connection's first request costs more than later ones.
-            exchange.catchUp(traders.closed(0));
-            for (final int percent : percents) {
+        for (final int percent : percents) {
+            // Each step has new connections, because the gateway closes those that a light load leaves idle.
+            try (Traders traders = protocol.crowd(exchange, settings)) {
+                // A connection's first request costs more than later ones.
+                exchange.catchUp(traders.closed(0));
                 steps.add(step(protocol, traders, capacity, percent));
             }
         }

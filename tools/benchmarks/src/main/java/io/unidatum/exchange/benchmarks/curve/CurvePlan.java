@@ -2,6 +2,7 @@ package io.unidatum.exchange.benchmarks.curve;
 
 import io.unidatum.exchange.benchmarks.Schedule;
 import io.unidatum.exchange.benchmarks.Settings;
+import io.unidatum.exchange.benchmarks.path.Limits;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -11,7 +12,13 @@ import java.util.concurrent.TimeUnit;
  * @param givenRate the sustainable load in orders per second; 0 if it is to be measured.
  */
 record CurvePlan(
-        List<Protocol> protocols, long warmUpNs, long durationNs, long onsetNs, int restTurns, long givenRate) {
+        List<Protocol> protocols,
+        long warmUpNs,
+        long durationNs,
+        long loadNs,
+        long onsetNs,
+        int restTurns,
+        long givenRate) {
     /** Sending less often leaves more of the shared cores to the exchange, and is negligible in overload's latency. */
     static final long OVERLOAD_TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -24,6 +31,7 @@ record CurvePlan(
                 settings.parts(List.of(Protocol.BINARY, Protocol.REST)),
                 TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 66, 0)),
                 TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 4, 1)),
+                Limits.loadNs(settings),
                 TimeUnit.SECONDS.toNanos(settings.number("ONSET_S", 5, 0)),
                 settings.count("TURNS", 5, 1),
                 settings.number("RATE", 0, 1));
@@ -41,18 +49,18 @@ record CurvePlan(
                 Schedule.Spacing.EVEN, intervalNs, leadInNs + timedNs(percent), tickNs, leadInNs, MAX_DELAY_NS);
     }
 
-    long timedNs(final int percent) {
-        return lengthFactor(percent) * durationNs;
+    private long timedNs(final int percent) {
+        return percent >= OverloadVerdict.PERCENT ? loadNs : durationNs;
     }
 
     /**
      * Overload of REST is timed only after a longer lead-in, because the gateway first queues the excess like a burst.
      */
     private long leadInNs(final Protocol protocol, final int percent) {
-        return percent > 100 && protocol == Protocol.REST ? lengthFactor(percent) * onsetNs : durationNs / 8;
+        return percent > 100 && protocol == Protocol.REST ? onsetFactor(percent) * onsetNs : durationNs / 8;
     }
 
-    private static int lengthFactor(final int percent) {
+    private static int onsetFactor(final int percent) {
         return percent >= OverloadVerdict.PERCENT ? 2 : 1;
     }
 }

@@ -59,6 +59,7 @@ record CurvePoint(int percent, ClosedLoopRates capacity, Throughput result, long
         Figures.print(name + "_catch_up_ms", result.catchUpMillis(), "ms");
         Figures.print(name + "_p50_us", sample().micros(50), "us");
         Figures.print(name + "_p99_us", sample().micros(99), "us");
+        Figures.print(name + "_p99_from_sending_us", sample().microsFromSending(99), "us");
         Figures.print(name + "_p999_us", sample().micros(99.9), "us");
     }
 }

@@ -35,6 +35,9 @@ record OverloadVerdict(List<CurvePoint> turns) {
         if (unanswered() > 0) {
             problems.add("orders neither accepted nor refused: " + unanswered());
         }
+        if (unsent() > 0) {
+            problems.add("orders that found no free connection in time: " + unsent());
+        }
         if (100 * median(OverloadVerdict::throughput) < MIN_THROUGHPUT_PERCENT) {
             problems.add("throughput fell below " + MIN_THROUGHPUT_PERCENT + " %");
         }
@@ -53,6 +56,8 @@ record OverloadVerdict(List<CurvePoint> turns) {
         spread(OverloadVerdict::throughput).print(prefix + "overload_throughput", "x");
         spread(turn -> turn.sample().refusalMicros(50)).print(prefix + "overload_refusal_p50_us", "us");
         spread(OverloadVerdict::refusalP99Micros).print(prefix + "overload_refusal_p99_us", "us");
+        spread(OverloadVerdict::refusalP99FromSending).print(prefix + "overload_refusal_p99_from_sending_us", "us");
+        Figures.print(prefix + "overload_unsent", unsent(), "orders");
         Figures.print(prefix + "overload_unanswered", unanswered(), "orders");
         Figures.print(prefix + "overload_elections", elections(), "elections");
         Figures.print(prefix + "overload_passed", problems.isEmpty() ? 1 : 0, "bool");
@@ -65,6 +70,12 @@ record OverloadVerdict(List<CurvePoint> turns) {
         figures.put(new Figure(prefix + "overload_throughput", "x"), median(OverloadVerdict::throughput));
         figures.put(new Figure(prefix + "overload_p99_us", "us"), 1e3 * median(turn -> turn.millis(99)));
         figures.put(new Figure(prefix + "overload_refusal_p99_us", "us"), median(OverloadVerdict::refusalP99Micros));
+        figures.put(new Figure(prefix + "overload_p99_from_sending_us", "us"), median(turn -> turn.sample()
+                .microsFromSending(99)));
+        figures.put(
+                new Figure(prefix + "overload_refusal_p99_from_sending_us", "us"),
+                median(OverloadVerdict::refusalP99FromSending));
+        figures.put(new Figure(prefix + "overload_unsent", "orders"), (double) unsent());
         figures.put(new Figure(prefix + "overload_unanswered", "orders"), (double) unanswered());
         figures.put(new Figure(prefix + "overload_elections", "elections"), (double) elections());
         return figures;
@@ -92,16 +103,24 @@ record OverloadVerdict(List<CurvePoint> turns) {
         return turns.stream().mapToLong(CurvePoint::elections).sum();
     }
 
-    /** Orders that timed out, got another error or could not be sent. */
+    private long unsent() {
+        return turns.stream().mapToLong(turn -> turn.sample().unsent()).sum();
+    }
+
+    /** Orders that timed out or got another error. */
     private long unanswered() {
         return turns.stream()
                 .map(CurvePoint::sample)
-                .mapToLong(sample -> sample.requests() - sample.accepted() - sample.refusals())
+                .mapToLong(sample -> sample.requests() - sample.accepted() - sample.refusals() - sample.unsent())
                 .sum();
     }
 
     private static double throughput(final CurvePoint turn) {
         return turn.result().perSecond() / turn.sustainable();
+    }
+
+    private static double refusalP99FromSending(final CurvePoint turn) {
+        return turn.sample().refusalMicrosFromSending(99);
     }
 
     private static double refusalP99Micros(final CurvePoint turn) {

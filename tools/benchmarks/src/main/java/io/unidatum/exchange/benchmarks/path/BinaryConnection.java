@@ -1,6 +1,8 @@
 package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.SessionSignature;
 import io.unidatum.exchange.protocol.SimpleOpenFraming;
 import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
@@ -23,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A test account's session on the binary port. Unlike the client library, it has no threads of its own and keeps no
+ * A session on the binary port. Unlike the client library, it has no threads of its own and keeps no
  * copies for retries, which would take CPU time from the exchange under test. It numbers its commands if
  * the exchange allows that.
  */
@@ -54,15 +56,15 @@ final class BinaryConnection implements Poller.Reader {
     private final NumberedEncoder numbered = new NumberedEncoder()
             .wrapAndApplyHeader(outputFrame, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder());
     private final SocketChannel channel;
-    private final long account;
+    private final ApiKey key;
     private final Listener listener;
     private long epoch;
     private long nextNumber = 1;
     private volatile boolean isLoggedOn;
 
-    BinaryConnection(final Poller poller, final int port, final long account, final Listener listener)
+    BinaryConnection(final Poller poller, final int port, final ApiKey key, final Listener listener)
             throws IOException {
-        this.account = account;
+        this.key = key;
         this.listener = listener;
         channel = poller.connect(port, this);
     }
@@ -144,7 +146,7 @@ final class BinaryConnection implements Poller.Reader {
             }
             listener.onResponse(reject.requestIdHigh(), false, reject.code() == RejectCode.OVERLOADED);
         } else if (is(ChallengeDecoder.SCHEMA_ID, ChallengeDecoder.TEMPLATE_ID)) {
-            write(logon());
+            write(logon(new ChallengeDecoder().wrapAndApplyHeader(frames, offset, header)));
         } else if (is(LogonAcceptedDecoder.SCHEMA_ID, LogonAcceptedDecoder.TEMPLATE_ID)) {
             if (header.version() >= NUMBERED_VERSION) {
                 write(openSender());
@@ -174,17 +176,23 @@ final class BinaryConnection implements Poller.Reader {
         return header.schemaId() == schemaId && header.templateId() == templateId;
     }
 
-    private ByteBuffer logon() {
+    private ByteBuffer logon(final ChallengeDecoder challenge) {
         final ByteBuffer frame = ByteBuffer.allocate(
                 SimpleOpenFraming.HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + LogonEncoder.BLOCK_LENGTH);
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
         SimpleOpenFraming.put(buffer, 0, frame.capacity());
-        new LogonEncoder()
+        final LogonEncoder logon = new LogonEncoder()
                 .wrapAndApplyHeader(buffer, SimpleOpenFraming.HEADER_LENGTH, new MessageHeaderEncoder())
-                .account(account)
+                .apiKeyId(Long.parseLong(key.id()))
                 .eventsAfter(-1)
                 .heartbeatIntervalMs(HEARTBEAT_INTERVAL_MS)
                 .cancelOnDisconnect(BooleanType.FALSE);
+
+        final byte[] serverNonce = new byte[SessionSignature.LENGTH];
+        frames.getBytes(challenge.offset() + ChallengeDecoder.serverNonceEncodingOffset(), serverNonce);
+        buffer.putBytes(
+                logon.offset() + LogonEncoder.signatureEncodingOffset(),
+                SessionSignature.ofLogon(AccountKeys.secretOf(key), serverNonce, buffer, logon.offset()));
         return frame;
     }
 

@@ -2,10 +2,9 @@ package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Load;
 import io.unidatum.exchange.client.binary.BinaryClient;
-import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryFailure;
 import io.unidatum.exchange.client.binary.BinaryOutcomeListener;
-import io.unidatum.exchange.client.binary.GatewayAddress;
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.sbe.order.CommandOutcomeDecoder;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.session.RejectCode;
@@ -23,12 +22,9 @@ final class BinaryLoad implements AutoCloseable {
     private final MakerOrders orders = new MakerOrders();
 
     /** Logs on and places the orders that the first cancels refer to. Open orders are cancelled on disconnect. */
-    BinaryLoad(final int port, final long account) throws InterruptedException {
-        client = BinaryClient.launch(new BinaryClientContext()
-                .gateways(List.of(new GatewayAddress("127.0.0.1", port)))
-                .testAccount(account)
-                .cancelOnDisconnect(0, 0)
-                .name("load-" + account));
+    BinaryLoad(final int port, final ApiKey key) throws InterruptedException {
+        client = BinaryClient.launch(
+                AccountKeys.binaryLogon(port, key).cancelOnDisconnect(0, 0).name("load-" + key.id()));
         if (!client.awaitLoggedOn(LOGON_S, TimeUnit.SECONDS)) {
             throw new IllegalStateException("no session over the binary port: " + client.status());
         }

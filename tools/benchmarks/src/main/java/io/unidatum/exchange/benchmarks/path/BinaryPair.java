@@ -22,6 +22,7 @@ final class BinaryPair implements BinaryConnection.Listener {
     BinaryPair(
             final Poller poller,
             final int port,
+            final AccountKeys keys,
             final int sellerAccount,
             final Sides sides,
             final OrderKind kind,
@@ -33,8 +34,8 @@ final class BinaryPair implements BinaryConnection.Listener {
         buys = new OrderBatch(kind, Side.BUY, orders);
         slots = IntStream.range(0, batches).mapToObj(Slot::new).toList();
         this.sides = sides;
-        seller = new BinaryConnection(poller, port, sellerAccount, this);
-        buyer = new BinaryConnection(poller, port, sellerAccount + 1, this);
+        seller = new BinaryConnection(poller, port, keys.of(sellerAccount), this);
+        buyer = new BinaryConnection(poller, port, keys.of(sellerAccount + 1), this);
     }
 
     List<? extends Load.Line> lines() {

@@ -18,11 +18,13 @@ public final class DurableExchange {
     private static final long MIN_SLICE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final RunningExchange exchange;
+    private final AccountKeys keys;
     private final long startUpNs;
     private final Lags lags;
 
     private DurableExchange(final StartedExchange started) {
         exchange = started.running();
+        keys = started.keys();
         startUpNs = started.startUpNs();
         lags = new Lags(exchange);
     }
@@ -36,33 +38,31 @@ public final class DurableExchange {
         return new DurableExchange(StartedExchange.start(build, folder, settings, cleanup));
     }
 
-    /** Raises the limit on remembered requests. Builds without that setting have a fixed limit that is high enough. */
-    public void raiseCapacity() {
-        if (exchange.run(0, "admin", "--help").contains("capacity")) {
-            Limits.raiseRememberedRequests(exchange);
-        }
-    }
-
     public Traders overRest(final int connections) throws IOException {
         return overRest(connections, OrderKind.CROSSING);
     }
 
     public Traders overRest(final int connections, final OrderKind kind) throws IOException {
-        return Traders.overRest(exchange.ports().rest(0), connections, kind);
+        return Traders.overRest(exchange.ports().rest(0), keys, connections, kind);
     }
 
     public Traders overBinary(final int pairs) throws IOException {
-        return Traders.overBinary(exchange.ports().binary(0), pairs);
+        return Traders.overBinary(exchange.ports().binary(0), keys, pairs);
     }
 
     /** Logs on pairs of sessions that send single orders. {@code inFlight} is for each pair, and at most 256. */
     public Traders overBinarySingly(final int pairs, final int inFlight, final OrderKind kind) throws IOException {
-        return Traders.overBinarySingly(exchange.ports().binary(0), pairs, inFlight, kind);
+        return Traders.overBinarySingly(exchange.ports().binary(0), keys, pairs, inFlight, kind);
     }
 
     /** Waits for the ledger and market data. Call as soon as a load has ended. */
     public Throughput catchUp(final Sample load) throws InterruptedException {
         return new Throughput(load, lags.awaitConsumers().bothNs());
+    }
+
+    /** Waits until the ledger and market data have processed what the journal holds now. */
+    public void awaitReaders() throws InterruptedException {
+        lags.awaitConsumers();
     }
 
     /** Trades at full speed for about the given time, which includes catching up. */
@@ -79,8 +79,12 @@ public final class DurableExchange {
         try (Traders traders = overRest(connections);
                 Poller subscribers = new Poller()) {
             for (final FeedChannel channel : channels) {
-                final String subscription = channel.subscription(RestOrders.SYMBOL, RestOrders.FIRST_ACCOUNT);
-                new Subscriber(subscribers, exchange.ports().webSocket(0), subscription, message -> {});
+                channel.subscribe(
+                        subscribers,
+                        exchange.ports().webSocket(0),
+                        OrderKind.CROSSING.symbol(),
+                        keys.of(AccountKeys.FIRST_ACCOUNT),
+                        message -> {});
             }
             subscribers.start();
             warmUp(traders, durationNs);
@@ -101,7 +105,11 @@ public final class DurableExchange {
         return startUpNs;
     }
 
-    RunningExchange running() {
+    public AccountKeys keys() {
+        return keys;
+    }
+
+    public RunningExchange running() {
         return exchange;
     }
 }

@@ -6,11 +6,9 @@ import io.unidatum.exchange.benchmarks.Sample;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** The benchmark parts that need the whole exchange and cannot run against the bare handler. */
 final class ExchangeParts {
@@ -19,24 +17,27 @@ final class ExchangeParts {
     private static final int FIX_PAIRS = 32;
 
     private final RunningExchange exchange;
+    private final AccountKeys keys;
     private final Settings settings;
     private final Means means;
     private final long durationNs;
-    private SignedOrders signedOrders;
+    private final long loadNs;
+    private final SpotOrders spotOrders;
 
-    ExchangeParts(final RunningExchange exchange, final Settings settings, final Means means) {
+    ExchangeParts(final RunningExchange exchange, final AccountKeys keys, final Settings settings, final Means means) {
         this.exchange = exchange;
+        this.keys = keys;
         this.settings = settings;
         this.means = means;
         durationNs = HttpParts.durationNs(settings);
+        loadNs = Limits.loadNs(settings);
+        spotOrders = new SpotOrders(keys.of(FIRST_ACCOUNT), keys.of(FIRST_ACCOUNT + 1));
     }
 
-    /** Warms up the separate code path of requests that are signed with API keys. */
+    /** Warms up the separate code path of the Binance-compatible API. */
     void warmUp(final List<PathPart> parts) throws IOException, InterruptedException {
-        for (final PathPart part : parts) {
-            if (part == PathPart.SIGNED_OPEN || part == PathPart.SPOT_OPEN) {
-                signed(part, HttpParts.warmUpNs(settings));
-            }
+        if (parts.contains(PathPart.SPOT_OPEN)) {
+            spot(HttpParts.warmUpNs(settings));
         }
     }
 
@@ -49,7 +50,7 @@ final class ExchangeParts {
             case FIX -> fix(1, false);
             case FIX32 -> fix(FIX_PAIRS, false);
             case FIX_OPEN -> fix(FIX_PAIRS, true);
-            case SIGNED_OPEN, SPOT_OPEN -> signed(part, durationNs);
+            case SPOT_OPEN -> spot(durationNs);
             case TRADES1 -> trades(part, 1);
             case TRADES100 -> trades(part, 100);
             case TRADES1000 -> trades(part, 1_000);
@@ -63,14 +64,14 @@ final class ExchangeParts {
     }
 
     private Sample binaryPause() throws InterruptedException {
-        try (BinaryLoad load = new BinaryLoad(exchange.ports().binary(0), FIRST_ACCOUNT)) {
+        try (BinaryLoad load = new BinaryLoad(exchange.ports().binary(0), keys.of(FIRST_ACCOUNT))) {
             return Load.paused(
                     load.lines(1, 1).get(0), HttpParts.PAUSE_MS, settings.count("PAUSES", HttpParts.PAUSES, 1));
         }
     }
 
     private Sample binary() throws InterruptedException {
-        try (BinaryLoad load = new BinaryLoad(exchange.ports().binary(0), FIRST_ACCOUNT)) {
+        try (BinaryLoad load = new BinaryLoad(exchange.ports().binary(0), keys.of(FIRST_ACCOUNT))) {
             return Load.start(load.lines(1, 1), durationNs).await();
         }
     }
@@ -80,12 +81,12 @@ final class ExchangeParts {
         try {
             final List<Load.Line> lines = new ArrayList<>();
             for (int i = 0; i < settings.count("SESSIONS", 4, 1); i++) {
-                sessions.add(new BinaryLoad(exchange.ports().binary(0), FIRST_ACCOUNT + i));
+                sessions.add(new BinaryLoad(exchange.ports().binary(0), keys.of(FIRST_ACCOUNT + i)));
                 lines.addAll(sessions.get(i).lines(BATCHES_IN_FLIGHT, MakerOrders.BATCH));
             }
-            final Load load = Load.start(lines, durationNs);
+            final Load load = Load.start(lines, loadNs);
             final Lags lags = new Lags(exchange);
-            lags.watch(durationNs);
+            lags.watch(loadNs);
             final Sample sample = load.await();
             lags.catchUp(PathPart.BATCH20.figure(), means);
             return sample;
@@ -98,33 +99,29 @@ final class ExchangeParts {
         final List<FixPair> lines = new ArrayList<>();
         try {
             for (int i = 0; i < pairs; i++) {
-                lines.add(new FixPair(exchange.ports().fix(0), FIRST_ACCOUNT - 50 + 2 * i));
+                final long account = AccountKeys.FIRST_ACCOUNT + 2 * i;
+                lines.add(new FixPair(exchange.ports().fix(0), keys.of(account), keys.of(account + 1)));
             }
             return isOpen
                     ? Load.open(lines, HttpParts.intervalNs(settings), durationNs)
-                    : Load.start(lines, durationNs).await();
+                    : Load.start(lines, pairs == 1 ? durationNs : loadNs).await();
         } finally {
             lines.forEach(FixPair::close);
         }
     }
 
-    private Sample signed(final PathPart part, final long forNs) throws IOException, InterruptedException {
-        if (signedOrders == null) {
-            signedOrders = SignedOrders.withNewKeys(exchange, FIRST_ACCOUNT);
-        }
-        final Supplier<ByteBuffer> orders =
-                part == PathPart.SPOT_OPEN ? signedOrders::overSpot : signedOrders::overRest;
-        try (HttpLoad load =
-                new HttpLoad(exchange.ports().rest(0), HttpParts.connections(settings), connection -> orders)) {
+    private Sample spot(final long forNs) throws IOException, InterruptedException {
+        try (HttpLoad load = new HttpLoad(
+                exchange.ports().rest(0), HttpParts.connections(settings), connection -> spotOrders::nextRequest)) {
             return load.open(HttpParts.intervalNs(settings), forNs);
         }
     }
 
     private Sample trades(final PathPart part, final int subscribers) throws IOException, InterruptedException {
         final long pauseNs = TimeUnit.SECONDS.toNanos(1) / settings.number("TRADES", 10, 1);
-        try (FeedProbe probe = new FeedProbe(exchange.ports().rest(0));
+        try (FeedProbe probe = new FeedProbe(exchange.ports().rest(0), keys);
                 FeedAudience audience =
-                        new FeedAudience(exchange.ports().webSocket(0), FeedChannel.TRADES, subscribers)) {
+                        new FeedAudience(exchange.ports().webSocket(0), keys, FeedChannel.TRADES, subscribers)) {
             final long startNs = System.nanoTime();
             final FeedSamples samples = audience.measure(probe, pauseNs, Long.MAX_VALUE, durationNs);
             means.add(part.figure() + "_response_p50_us", samples.responses().micros(50), "us");

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.SplittableRandom;
@@ -33,14 +34,14 @@ final class FeedAudience implements AutoCloseable {
     private record Arrival(Instant timestamp, Instant time) {}
 
     /** Connects the subscribers and waits until all subscriptions are confirmed. */
-    FeedAudience(final int port, final FeedChannel channel, final int subscribers)
+    FeedAudience(final int port, final AccountKeys keys, final FeedChannel channel, final int subscribers)
             throws IOException, InterruptedException {
         this.channel = channel;
         this.subscribers = subscribers;
         subscribed = new CountDownLatch(subscribers);
-        final String subscription = channel.subscription(FeedProbe.SYMBOL, FeedProbe.TAKER);
+        final ApiKey taker = keys.of(FeedProbe.TAKER);
         for (int i = 0; i < subscribers; i++) {
-            new Subscriber(poller, port, subscription, this::onMessage);
+            channel.subscribe(poller, port, FeedProbe.SYMBOL, taker, this::onMessage);
         }
         poller.start();
         if (!subscribed.await(TIMEOUT_S, TimeUnit.SECONDS)) {

@@ -11,7 +11,7 @@ record FeedCase(FeedChannel channel, int subscribers, boolean isLoaded) {
         for (final boolean isLoaded : new boolean[] {false, true}) {
             for (final FeedChannel channel : FeedChannel.values()) {
                 cases.add(new FeedCase(channel, 1, isLoaded));
-                cases.add(new FeedCase(channel, crowd, isLoaded));
+                cases.add(new FeedCase(channel, channel.audience(crowd), isLoaded));
             }
         }
         return cases;

@@ -1,10 +1,13 @@
 package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.publicdata.TradesDecoder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The WebSocket channels of the feed benchmark. Each sends one update for an order of the {@link FeedProbe}. */
@@ -29,8 +32,19 @@ enum FeedChannel {
     },
     FILLS("account", "") {
         @Override
-        String subscription(final String symbol, final long account) {
-            return "{\"type\":\"subscribe\",\"channel\":\"account\",\"account\":\"" + account + "\"}";
+        Subscriber subscribe(
+                final Poller poller,
+                final int port,
+                final String symbol,
+                final ApiKey key,
+                final Consumer<String> messages)
+                throws IOException {
+            return new Subscriber(poller, port, key, "{\"type\":\"subscribe\",\"channel\":\"account\"}", messages);
+        }
+
+        @Override
+        int audience(final int crowd) {
+            return Math.min(crowd, MAX_PRIVATE_SUBSCRIBERS);
         }
 
         @Override
@@ -38,6 +52,9 @@ enum FeedChannel {
             return message.contains("\"event\":\"fill\"");
         }
     };
+
+    /** Half of an account's default limit on WebSockets, because those of the last case may still be closing. */
+    private static final int MAX_PRIVATE_SUBSCRIBERS = 100;
 
     private static final int FRAME_HEADER_LENGTH = 6;
     private static final String TIME = "\"time\":\"";
@@ -54,9 +71,19 @@ enum FeedChannel {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the request for a market's updates or, if the channel is private, for an account's. */
-    String subscription(final String symbol, final long account) {
-        return "{\"type\":\"subscribe\",\"channel\":\"" + channel + "\",\"symbol\":\"" + symbol + "\"" + options + "}";
+    /** Connects a subscriber of a market's updates or, if the channel is private, of those of the key's account. */
+    Subscriber subscribe(
+            final Poller poller, final int port, final String symbol, final ApiKey key, final Consumer<String> messages)
+            throws IOException {
+        final String subscription =
+                "{\"type\":\"subscribe\",\"channel\":\"" + channel + "\",\"symbol\":\"" + symbol + "\"" + options + "}";
+
+        return new Subscriber(poller, port, null, subscription, messages);
+    }
+
+    /** Returns how many of a crowd of subscribers this channel can have. */
+    int audience(final int crowd) {
+        return crowd;
     }
 
     /** Whether this channel is compared with an earlier build, in which trades and books took different paths. */

@@ -41,7 +41,6 @@ final class FeedExchange {
         this.plan = plan;
         this.cleanup = cleanup;
         exchange = DurableExchange.start(build, cleanup.folder(settings, "bench-feed"), cleanup);
-        exchange.raiseCapacity();
         warmUp(cases);
     }
 
@@ -51,9 +50,9 @@ final class FeedExchange {
     }
 
     /** Saturates the binary port, and waits for the ledger and market data. */
-    Throughput throughput(final long durationNs) throws IOException, InterruptedException {
+    Throughput throughput() throws IOException, InterruptedException {
         try (Traders traders = exchange.overBinary(LOAD_PAIRS)) {
-            return exchange.catchUp(traders.closed(durationNs));
+            return exchange.catchUp(traders.closed(plan.loadNs()));
         }
     }
 
@@ -86,10 +85,11 @@ final class FeedExchange {
             throws IOException, InterruptedException {
         if (probe == null) {
             // The gateway would close a connection that was opened earlier and then left idle.
-            probe = cleanup.add(new FeedProbe(exchange.running().ports().rest(0)));
+            probe = cleanup.add(new FeedProbe(exchange.running().ports().rest(0), exchange.keys()));
         }
         final int port = exchange.running().ports().webSocket(0);
-        try (FeedAudience audience = new FeedAudience(port, feedCase.channel(), feedCase.subscribers());
+        try (FeedAudience audience =
+                        new FeedAudience(port, exchange.keys(), feedCase.channel(), feedCase.subscribers());
                 Traders traders = feedCase.isLoaded() ? exchange.overBinary(LOAD_PAIRS) : null) {
             final SteadyLoad load = traders == null ? null : new SteadyLoad(traders, rate);
             final FeedSamples timed = audience.sample(probe, samples, maxNs);

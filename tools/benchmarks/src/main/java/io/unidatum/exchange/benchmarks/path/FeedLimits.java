@@ -38,9 +38,10 @@ final class FeedLimits {
         }
         try (Cleanup cleanup = new Cleanup()) {
             final int port = startBroadcast(settings, cleanup);
-            final FeedProbe probe = cleanup.add(new FeedProbe(port));
+            final FeedProbe probe = cleanup.add(new FeedProbe(port, AccountKeys.UNREGISTERED));
             for (final int subscribers : plan.audiences()) {
-                try (FeedAudience audience = new FeedAudience(port, FeedChannel.TRADES, subscribers)) {
+                try (FeedAudience audience =
+                        new FeedAudience(port, AccountKeys.UNREGISTERED, FeedChannel.TRADES, subscribers)) {
                     figures.putLatency(
                             broadcastName(subscribers),
                             audience.sample(probe, plan.samples(), plan.maxNs()).fromTimestamp());

@@ -20,7 +20,8 @@ record FeedPlan(
         int connections,
         int samples,
         long maxNs,
-        long warmUpNs) {
+        long warmUpNs,
+        long loadNs) {
     private static final String ALL = "all";
     private static final String ORDERS = "orders";
     private static final String IDLE = "idle";
@@ -50,7 +51,8 @@ record FeedPlan(
                 HttpParts.connections(settings),
                 settings.count("SAMPLES", 2_000, 1),
                 TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 120, 1)),
-                TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 40, 1)));
+                TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 40, 1)),
+                Limits.loadNs(settings));
     }
 
     /** Returns the cases in which an earlier build is compared: trades and books for one subscriber. */

@@ -2,7 +2,6 @@ package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Load;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -11,22 +10,23 @@ import java.util.List;
  */
 final class FeedProbe implements AutoCloseable {
     static final String SYMBOL = "ETH/USD";
-    static final int TAKER = RestOrders.FIRST_ACCOUNT + RestOrders.ACCOUNTS - 1;
+    static final int TAKER = AccountKeys.FIRST_ACCOUNT + AccountKeys.ACCOUNTS - 1;
 
     private static final int MAKER = TAKER - 1;
     private static final String PRICE = "10";
 
     private final Poller poller = new Poller();
-    private final ByteBuffer sale = RestOrders.request(TAKER, SYMBOL, "sell", "0.0001", PRICE);
+    private final RestOrder sale;
     private final HttpLine line;
-    private ByteBuffer request;
+    private RestOrder request;
     private volatile long respondedNs;
 
     /** Connects and places the bid, which lasts for a million sales. */
-    FeedProbe(final int port) throws IOException, InterruptedException {
-        line = new HttpLine(poller, port, () -> request.rewind(), response -> respondedNs = System.nanoTime());
+    FeedProbe(final int port, final AccountKeys keys) throws IOException, InterruptedException {
+        sale = new RestOrder(keys.of(TAKER), SYMBOL, "sell", "0.0001", PRICE);
+        line = new HttpLine(poller, port, () -> request.nextRequest(), response -> respondedNs = System.nanoTime());
         poller.start();
-        send(RestOrders.request(MAKER, SYMBOL, "buy", "100", PRICE));
+        send(new RestOrder(keys.of(MAKER), SYMBOL, "buy", "100", PRICE));
     }
 
     /** Sends an order, and returns the time until its response in ns. */
@@ -41,7 +41,7 @@ final class FeedProbe implements AutoCloseable {
         poller.close();
     }
 
-    private void send(final ByteBuffer order) throws InterruptedException {
+    private void send(final RestOrder order) throws InterruptedException {
         request = order;
         if (Load.start(List.of(line), 0).await().accepted() != 1) {
             throw new IllegalStateException("an order in " + SYMBOL + " was rejected");

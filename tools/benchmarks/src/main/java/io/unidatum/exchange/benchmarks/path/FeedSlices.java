@@ -51,7 +51,7 @@ final class FeedSlices {
     }
 
     private void saturate() throws IOException, InterruptedException {
-        figures.putThroughput(exchange.throughput(plan.ordersNs()));
+        figures.putThroughput(exchange.throughput());
         if (plan.hasIdle()) {
             figures.put("idle_processors", "processors", exchange.idleCost().processors());
         }

@@ -9,7 +9,7 @@ final class FeedTurn {
     static FeedFigures measure(final FeedExchange exchange, final FeedPlan plan, final FeedFigures limits)
             throws IOException, InterruptedException {
         final FeedFigures figures = new FeedFigures("alone");
-        final Throughput throughput = exchange.throughput(plan.ordersNs());
+        final Throughput throughput = exchange.throughput();
         figures.putThroughput(throughput);
         if (plan.hasOrders()) {
             figures.putLatency("rest_order", exchange.restOrders(plan.ordersNs()));

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.benchmarks.Load;
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.drills.fix.FixClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,11 +28,11 @@ final class FixPair extends Load.Line implements AutoCloseable {
     private Message response;
 
     /** Logs two accounts on. */
-    FixPair(final int port, final long firstAccount) throws IOException {
+    FixPair(final int port, final ApiKey oneKey, final ApiKey otherKey) throws IOException {
         super(1);
         final InetSocketAddress gateway = new InetSocketAddress("127.0.0.1", port);
-        one = FixClient.ofTestAccount(firstAccount, this::onMessage);
-        other = FixClient.ofTestAccount(firstAccount + 1, this::onMessage);
+        one = FixClient.ofLoad(oneKey, this::onMessage);
+        other = FixClient.ofLoad(otherKey, this::onMessage);
         one.logOn(gateway);
         other.logOn(gateway);
     }

@@ -18,11 +18,11 @@ final class HttpParts implements AutoCloseable {
     private final long durationNs;
     private final HttpLoad load;
 
-    HttpParts(final int port, final Settings settings) throws IOException {
+    HttpParts(final int port, final AccountKeys keys, final Settings settings) throws IOException {
         this.settings = settings;
         connections = connections(settings);
         durationNs = durationNs(settings);
-        load = new HttpLoad(port, connections, RestOrders::of);
+        load = new HttpLoad(port, connections, connection -> RestOrder.backAndForth(keys, connection));
     }
 
     static long durationNs(final Settings settings) {
@@ -59,7 +59,7 @@ final class HttpParts implements AutoCloseable {
         return switch (part) {
             case REST_PAUSE -> load.paused(PAUSE_MS, settings.count("PAUSES", PAUSES, 1));
             case REST -> load.closed(1, durationNs);
-            case REST64 -> load.closed(connections, durationNs);
+            case REST64 -> load.closed(connections, Limits.loadNs(settings));
             case REST_OPEN -> load.open(intervalNs(settings), durationNs);
             default -> throw new IllegalArgumentException(part + " is not over HTTP");
         };

@@ -1,21 +1,22 @@
 package io.unidatum.exchange.benchmarks.path;
 
-import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.benchmarks.Settings;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
-/** Raises the default limits that a benchmark's load would exceed. */
-final class Limits {
-    /** Settings that lift the gateway's rate limits, and its limits for one address and one account. */
-    static final Map<String, String> LIFTED = Map.of(
-            "MAX_ORDERS_PER_SECOND", "10000000",
-            "BINARY_MAX_COMMANDS_PER_SECOND", "1000000",
-            "ADDRESS_SHARE_PERCENT", "100",
-            "WS_MAX_CONNECTIONS_PER_ACCOUNT", "1000000");
+/** What the benchmarks of the whole exchange do about its limits. Only the rate limits differ from the defaults. */
+public final class Limits {
+    /** Settings that lift the gateway's rate limits. */
+    static final Map<String, String> LIFTED =
+            Map.of("MAX_ORDERS_PER_SECOND", "10000000", "BINARY_MAX_COMMANDS_PER_SECOND", "1000000");
+
+    /** Longer than the exchange remembers a signed request, so that a load meets any limit on remembered requests. */
+    public static final long LOAD_S = 40;
 
     private Limits() {}
 
-    /** The heaps have room for a higher limit, because the benchmarks have few open orders and accounts. */
-    static void raiseRememberedRequests(final RunningExchange exchange) {
-        exchange.run(0, "admin", "capacity", "--requests=1500000", "--force");
+    /** Returns the length of a load whose throughput is a figure. */
+    public static long loadNs(final Settings settings) {
+        return TimeUnit.SECONDS.toNanos(settings.number("LOAD_S", LOAD_S, 1));
     }
 }

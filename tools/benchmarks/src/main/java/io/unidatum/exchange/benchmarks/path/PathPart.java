@@ -3,7 +3,7 @@ package io.unidatum.exchange.benchmarks.path;
 import io.unidatum.exchange.benchmarks.Comparison;
 import java.util.Locale;
 
-/** The load patterns of the path benchmark. Only the unsigned REST parts also run against the bare handler. */
+/** The load patterns of the path benchmark. Only the native REST parts also run against the bare handler. */
 enum PathPart {
     IDLE("nothing to do"),
     REST_PAUSE("REST, one order after a pause of a second"),
@@ -16,8 +16,7 @@ enum PathPart {
     FIX("FIX, one order after the other"),
     FIX32("FIX, one order after the other on each of 32 pairs of sessions"),
     FIX_OPEN("FIX, RATE orders a second, each at its time"),
-    SIGNED_OPEN("REST, RATE signed orders a second, each at its time"),
-    SPOT_OPEN("common spot API, RATE signed orders a second, each at its time"),
+    SPOT_OPEN("Binance-compatible API, RATE orders a second, each at its time"),
     TRADES1("from a trade in the cluster to a WebSocket subscriber"),
     TRADES100("from a trade in the cluster to the last of 100 WebSocket subscribers"),
     TRADES1000("from a trade in the cluster to the last of 1,000 WebSocket subscribers");
@@ -43,7 +42,6 @@ enum PathPart {
                 || this == FIX
                 || this == FIX32
                 || this == FIX_OPEN
-                || this == SIGNED_OPEN
                 || this == SPOT_OPEN;
     }
 

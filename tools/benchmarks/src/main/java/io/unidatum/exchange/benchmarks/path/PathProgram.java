@@ -48,7 +48,7 @@ public final class PathProgram {
         program.comparisons.values().forEach(Comparison::printFigures);
         program.means.printFigures();
         program.printRatio(PathPart.FIX_OPEN, PathPart.REST_OPEN);
-        program.printRatio(PathPart.SPOT_OPEN, PathPart.SIGNED_OPEN);
+        program.printRatio(PathPart.SPOT_OPEN, PathPart.REST_OPEN);
         System.exit(program.comparisons.values().stream().allMatch(Comparison::isValid) ? 0 : 1);
     }
 
@@ -85,9 +85,8 @@ public final class PathProgram {
         final double flush = isDurable ? Flush.medianMicros(folder) : 0;
         final Map<String, String> own = new HashMap<>(Limits.LIFTED);
         own.putAll(isDurable ? Flush.DURABLE : Flush.baseline(settings));
-        final RunningExchange exchange =
-                StartedExchange.start(Distribution.own(), folder, own, cleanup).running();
-        Limits.raiseRememberedRequests(exchange);
+        final StartedExchange started = StartedExchange.start(Distribution.own(), folder, own, cleanup);
+        final RunningExchange exchange = started.running();
         final Map<String, Long> pids = new HashMap<>(exchange.processes().all());
         pids.put(LOAD, ProcessHandle.current().pid());
         final Means figures = isDurable ? new Means() : means;
@@ -95,15 +94,20 @@ public final class PathProgram {
                 "path.memory_at_start",
                 Memory.mebibytes(exchange.processes().all().values()),
                 "MiB");
-        final ExchangeParts exchangeParts = new ExchangeParts(exchange, settings, figures);
-        try (HttpParts http = new HttpParts(exchange.ports().rest(0), settings)) {
+        final ExchangeParts exchangeParts = new ExchangeParts(exchange, started.keys(), settings, figures);
+        final int port = exchange.ports().rest(0);
+        try (HttpParts http = new HttpParts(port, started.keys(), settings)) {
             final List<Double> rates = http.warmUp();
             for (int i = 0; i < rates.size(); i++) {
                 figures.add("path.rest64_until_" + 10 * (i + 1) + "s_per_second", rates.get(i), "orders/s");
             }
-            exchangeParts.warmUp(parts);
-            Thread.sleep(SETTLE_MS);
-            for (final PathPart part : parts) {
+        }
+        exchangeParts.warmUp(parts);
+        Thread.sleep(SETTLE_MS);
+
+        for (final PathPart part : parts) {
+            // Each part has new connections, because the gateway closes those that another part leaves idle.
+            try (HttpParts http = part.isRest() ? new HttpParts(port, started.keys(), settings) : null) {
                 final ProcessorTimes before = ProcessorTimes.read(pids);
                 final Sample sample = part.isRest() ? http.run(part) : exchangeParts.run(part);
                 final ProcessorTimes after = ProcessorTimes.read(pids);
@@ -135,7 +139,7 @@ public final class PathProgram {
     private void bareHandler(final Cleanup cleanup) throws IOException, InterruptedException {
         final Path folder = cleanup.folder(settings, "bench-bare");
         final BareExchange bare = cleanup.add(new BareExchange(MEMBERS, folder));
-        try (HttpParts http = new HttpParts(bare.port(), settings)) {
+        try (HttpParts http = new HttpParts(bare.port(), AccountKeys.UNREGISTERED, settings)) {
             http.warmUp();
             for (final PathPart part : parts) {
                 if (part.isRest()) {

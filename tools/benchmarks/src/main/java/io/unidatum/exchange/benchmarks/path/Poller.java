@@ -12,8 +12,12 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Reads from many sockets on one thread, to keep the load generator's own CPU use low. */
 final class Poller implements AutoCloseable {
+    /** The connections come from several loopback addresses, because one may use only half of a gateway's limit. */
+    private static final int ADDRESSES = 8;
+
     private final Selector selector = Selector.open();
     private final Thread thread = new Thread(this::run, "load-reader");
+    private int connections;
     private volatile IOException failure;
     private volatile long pauseNs;
 
@@ -23,7 +27,9 @@ final class Poller implements AutoCloseable {
 
     /** Connects to a local port and registers the reader. Call before {@link #start}. */
     SocketChannel connect(final int port, final Reader reader) throws IOException {
-        final SocketChannel channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        final SocketChannel channel = SocketChannel.open();
+        channel.bind(new InetSocketAddress("127.0.0." + (1 + connections++ % ADDRESSES), 0));
+        channel.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.configureBlocking(false);
         channel.register(selector, SelectionKey.OP_READ, reader);

@@ -1,36 +1,32 @@
 package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import io.unidatum.exchange.sbe.common.Side;
 import java.nio.ByteBuffer;
 
-/** The pre-encoded orders of a seller and a buyer who share an HTTP connection. */
+/** The orders of a seller and a buyer who share an HTTP connection. */
 final class RestPair {
     private static final String QUANTITY = "0.1";
 
-    private final ByteBuffer sell;
-    private final ByteBuffer buy;
+    private final RestOrder sell;
+    private final RestOrder buy;
     private final Sides sides;
     private volatile Side side;
 
-    RestPair(final int seller, final Sides sides, final OrderKind kind) {
+    RestPair(final ApiKey seller, final ApiKey buyer, final Sides sides, final OrderKind kind) {
         this.sides = sides;
-        sell = direct(RestOrders.request(seller, kind, "sell", QUANTITY));
-        buy = direct(RestOrders.request(seller + 1, kind, "buy", QUANTITY));
+        sell = new RestOrder(seller, kind, "sell", QUANTITY);
+        buy = new RestOrder(buyer, kind, "buy", QUANTITY);
     }
 
     ByteBuffer nextRequest() {
         side = sides.next(1);
-        // The response can arrive, and the next request start on another thread, before this write has returned.
-        return (side == Side.BUY ? buy : sell).duplicate();
+        return (side == Side.BUY ? buy : sell).nextRequest();
     }
 
     void onResponse(final ByteBuffer response) {
         if (!HttpLine.isAccepted(response)) {
             sides.undo(side);
         }
-    }
-
-    private static ByteBuffer direct(final ByteBuffer request) {
-        return ByteBuffer.allocateDirect(request.remaining()).put(request).flip();
     }
 }

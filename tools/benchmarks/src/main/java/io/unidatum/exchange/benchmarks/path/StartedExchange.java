@@ -18,8 +18,8 @@ import java.util.Optional;
  *
  * @param startUpNs the time that {@code run} needed to become ready.
  */
-record StartedExchange(RunningExchange running, long startUpNs) {
-    /** Returns when the exchange is ready and has named its PostgreSQL. {@code cleanup} stops it. */
+record StartedExchange(RunningExchange running, AccountKeys keys, long startUpNs) {
+    /** Returns when the exchange is ready, has named its PostgreSQL and knows the keys. {@code cleanup} stops it. */
     static StartedExchange start(
             final Distribution build,
             final Path folder,
@@ -42,6 +42,6 @@ record StartedExchange(RunningExchange running, long startUpNs) {
                 throw new IOException("PostgreSQL does not say how it was built", ex);
             }
         }
-        return new StartedExchange(exchange, startUpNs);
+        return new StartedExchange(exchange, AccountKeys.create(exchange), startUpNs);
     }
 }

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.benchmarks.path;
 
+import io.unidatum.exchange.drills.exchange.ApiKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -21,14 +22,21 @@ final class Subscriber implements Poller.Reader {
     private static final int LENGTH_OF_EIGHT_BYTES = 127;
 
     private final SocketChannel channel;
+    private final ApiKey key;
     private final String subscription;
     private final Consumer<String> messages;
     private final ByteBuffer input = ByteBuffer.allocate(MAX_MESSAGE_LENGTH);
     private boolean isOpen;
 
-    /** The subscription must have at most 125 characters. */
-    Subscriber(final Poller poller, final int port, final String subscription, final Consumer<String> messages)
+    /** Subscribes at once or, if the key is not null, after authenticating with it. */
+    Subscriber(
+            final Poller poller,
+            final int port,
+            final ApiKey key,
+            final String subscription,
+            final Consumer<String> messages)
             throws IOException {
+        this.key = key;
         this.subscription = subscription;
         this.messages = messages;
         channel = poller.connect(port, this);
@@ -64,17 +72,36 @@ final class Subscriber implements Poller.Reader {
         }
         input.position(end + 4);
         isOpen = true;
-        write(WHOLE_TEXT, ByteBuffer.wrap(subscription.getBytes(StandardCharsets.US_ASCII)));
+        if (key == null) {
+            send(subscription);
+        }
+    }
+
+    private void onMessage(final String message) throws IOException {
+        if (key != null && message.startsWith("{\"type\":\"welcome\"")) {
+            send(AccountKeys.authentication(message, key).encode());
+        } else if (message.startsWith("{\"type\":\"authenticated\"")) {
+            send(subscription);
+        }
+        messages.accept(message);
+    }
+
+    private void send(final String message) throws IOException {
+        write(WHOLE_TEXT, ByteBuffer.wrap(message.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private void write(final byte kind, final ByteBuffer payload) throws IOException {
+        final int length = payload.remaining();
+        final ByteBuffer frame =
+                ByteBuffer.allocate(2 + Short.BYTES + MASK_LENGTH + length).put(kind);
+        if (length < LENGTH_OF_TWO_BYTES) {
+            frame.put((byte) (MASKED | length));
+        } else {
+            frame.put((byte) (MASKED | LENGTH_OF_TWO_BYTES)).putShort((short) length);
+        }
+
         // A zero mask leaves the payload unchanged.
-        channel.write(ByteBuffer.allocate(2 + MASK_LENGTH + payload.remaining())
-                .put(kind)
-                .put((byte) (MASKED | payload.remaining()))
-                .putInt(0)
-                .put(payload)
-                .flip());
+        channel.write(frame.putInt(0).put(payload).flip());
     }
 
     private boolean takeMessage() throws IOException {
@@ -93,7 +120,7 @@ final class Subscriber implements Poller.Reader {
             return false;
         }
         if (kind == WHOLE_TEXT || kind == WHOLE_BINARY) {
-            messages.accept(new String(input.array(), input.position(), (int) length, StandardCharsets.ISO_8859_1));
+            onMessage(new String(input.array(), input.position(), (int) length, StandardCharsets.ISO_8859_1));
         } else if (kind == PING) {
             write(PONG, input.slice(input.position(), (int) length));
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Connections that send orders of one {@link OrderKind}. An account either sells or buys, so that no order meets
+ * Connections that send signed orders of one {@link OrderKind}. An account either sells or buys, so that no order meets
  * self-trade prevention; its funds last for nine million trades. One thread reads all responses.
  */
 public final class Traders implements AutoCloseable {
@@ -26,10 +26,11 @@ public final class Traders implements AutoCloseable {
     }
 
     /** Opens HTTP connections, each with at most one order in flight. */
-    static Traders overRest(final int port, final int connections, final OrderKind kind) throws IOException {
+    static Traders overRest(final int port, final AccountKeys keys, final int connections, final OrderKind kind)
+            throws IOException {
         final Traders traders = new Traders(1);
         for (int i = 0; i < connections; i++) {
-            final RestPair pair = new RestPair(seller(i), traders.sides, kind);
+            final RestPair pair = new RestPair(keys.of(seller(i)), keys.of(seller(i) + 1), traders.sides, kind);
             traders.lines.add(new HttpLine(traders.poller, port, pair::nextRequest, pair::onResponse));
         }
         traders.poller.start();
@@ -37,23 +38,29 @@ public final class Traders implements AutoCloseable {
     }
 
     /** Logs on pairs of binary sessions, which keep their windows full of batches. */
-    static Traders overBinary(final int port, final int pairs) throws IOException {
-        return overBinary(port, pairs, OrderKind.CROSSING, BinaryPair.BATCHES_IN_FLIGHT, OrderBatch.ORDERS);
+    static Traders overBinary(final int port, final AccountKeys keys, final int pairs) throws IOException {
+        return overBinary(port, keys, pairs, OrderKind.CROSSING, BinaryPair.BATCHES_IN_FLIGHT, OrderBatch.ORDERS);
     }
 
     /** Logs on pairs of binary sessions that send single orders. Each pair has up to {@code inFlight} in flight. */
-    static Traders overBinarySingly(final int port, final int pairs, final int inFlight, final OrderKind kind)
+    static Traders overBinarySingly(
+            final int port, final AccountKeys keys, final int pairs, final int inFlight, final OrderKind kind)
             throws IOException {
-        return overBinary(port, pairs, kind, inFlight, 1);
+        return overBinary(port, keys, pairs, kind, inFlight, 1);
     }
 
     private static Traders overBinary(
-            final int port, final int pairs, final OrderKind kind, final int batches, final int orders)
+            final int port,
+            final AccountKeys keys,
+            final int pairs,
+            final OrderKind kind,
+            final int batches,
+            final int orders)
             throws IOException {
         final Traders traders = new Traders(orders);
         final List<BinaryPair> sessions = new ArrayList<>();
         for (int i = 0; i < pairs; i++) {
-            sessions.add(new BinaryPair(traders.poller, port, seller(i), traders.sides, kind, batches, orders));
+            sessions.add(new BinaryPair(traders.poller, port, keys, seller(i), traders.sides, kind, batches, orders));
         }
         // An open loop prefers the first lines, which should belong to different sessions.
         for (int batch = 0; batch < batches; batch++) {
@@ -107,6 +114,6 @@ public final class Traders implements AutoCloseable {
 
     /** Returns the selling account of a pair. The next account buys. */
     private static int seller(final int pair) {
-        return RestOrders.FIRST_ACCOUNT + 2 * pair % RestOrders.ACCOUNTS;
+        return AccountKeys.FIRST_ACCOUNT + 2 * pair % AccountKeys.ACCOUNTS;
     }
 }

@@ -28,14 +28,7 @@ final class Turn {
     static final String TRADES = "_trades";
 
     private static final String LOAD = "load";
-    private static final long COLD_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_COMMIT_SAMPLES = 2_000;
-
-    /**
-     * PostgreSQL bounds the binary load, and its autovacuum runs once a minute. In a load of a few seconds, that run
-     * would change the throughput by a tenth.
-     */
-    private static final int BINARY_DURATIONS = 3;
 
     private final Map<Figure, Double> figures = new LinkedHashMap<>();
     private final Map<String, Long> pids = new HashMap<>();
@@ -43,6 +36,7 @@ final class Turn {
     private final List<Stage> stages;
     private final long warmUpNs;
     private final long durationNs;
+    private final long loadNs;
     private final int connections;
     private final int pairs;
     private final int tradesPerSecond;
@@ -51,8 +45,9 @@ final class Turn {
     Turn(final Settings settings) {
         this.settings = settings;
         stages = stages(settings);
-        warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 55, 1));
+        warmUpNs = TimeUnit.SECONDS.toNanos(settings.number("WARMUP_S", 60, 1));
         durationNs = TimeUnit.SECONDS.toNanos(settings.number("DURATION_S", 10, 1));
+        loadNs = Limits.loadNs(settings);
         connections = HttpParts.connections(settings);
         pairs = settings.count("SESSIONS", 4, 1);
         tradesPerSecond = settings.count("TRADES", 50, 1);
@@ -102,21 +97,18 @@ final class Turn {
     }
 
     private void rest() throws IOException, InterruptedException, SQLException {
-        final long coldNs = Math.min(COLD_NS, warmUpNs);
         try (Traders traders = exchange.overRest(connections)) {
-            throughput("cold", exchange.catchUp(traders.closed(coldNs)));
+            throughput("cold", exchange.catchUp(traders.closed(loadNs)));
         }
         warmUpOverBinary(warmUpNs / 10);
         try (Traders traders = exchange.overRest(connections)) {
-            exchange.warmUp(traders, warmUpNs - coldNs);
-            fullLoad("rest64", traders, durationNs);
+            exchange.warmUp(traders, warmUpNs - loadNs);
+            fullLoad("rest64", traders);
         }
     }
 
     /** Batches warm up the nodes and the journal's readers much sooner than single orders do. */
     private void warmUpOverBinary(final long forNs) throws IOException, InterruptedException {
-        // Not earlier, because the first orders over REST must follow the start at once.
-        exchange.raiseCapacity();
         try (Traders traders = exchange.overBinary(pairs)) {
             exchange.warmUp(traders, forNs);
         }
@@ -125,7 +117,7 @@ final class Turn {
     private void binary() throws IOException, InterruptedException, SQLException {
         try (Traders traders = exchange.overBinary(pairs)) {
             exchange.catchUp(traders.closed(durationNs / 10));
-            fullLoad("binary", traders, BINARY_DURATIONS * durationNs);
+            fullLoad("binary", traders);
         }
     }
 
@@ -134,9 +126,9 @@ final class Turn {
             latency("lone", trader.closed(durationNs / 2));
         }
         final long pauseNs = TimeUnit.SECONDS.toNanos(1) / tradesPerSecond;
-        try (FeedProbe probe = new FeedProbe(exchange.running().ports().rest(0));
-                FeedAudience audience =
-                        new FeedAudience(exchange.running().ports().webSocket(0), FeedChannel.TRADES, 1)) {
+        try (FeedProbe probe = new FeedProbe(exchange.running().ports().rest(0), exchange.keys());
+                FeedAudience audience = new FeedAudience(
+                        exchange.running().ports().webSocket(0), exchange.keys(), FeedChannel.TRADES, 1)) {
             latency(
                     "trade",
                     audience.measure(probe, pauseNs, Long.MAX_VALUE, durationNs / 2)
@@ -148,22 +140,22 @@ final class Turn {
     private void commitToSubscriber() throws IOException, InterruptedException {
         exchange.warmUpChannels(List.of(FeedChannel.TRADES), connections, warmUpNs / 3);
         try (CommitTimes commits = new CommitTimes(exchange.running());
-                FeedProbe probe = new FeedProbe(exchange.running().ports().rest(0));
-                FeedAudience audience =
-                        new FeedAudience(exchange.running().ports().webSocket(0), FeedChannel.TRADES, 1)) {
+                FeedProbe probe = new FeedProbe(exchange.running().ports().rest(0), exchange.keys());
+                FeedAudience audience = new FeedAudience(
+                        exchange.running().ports().webSocket(0), exchange.keys(), FeedChannel.TRADES, 1)) {
             commits.reset();
             latency("commit", commits.join(audience.sample(probe, MAX_COMMIT_SAMPLES, durationNs)));
         }
     }
 
     /** The costs include catching up, so that they cover all the work that the orders cause. */
-    private void fullLoad(final String name, final Traders traders, final long forNs)
+    private void fullLoad(final String name, final Traders traders)
             throws IOException, InterruptedException, SQLException {
         final long tradesBefore = trades();
         final StoredBytes storedBefore = StoredBytes.read(exchange.running());
         final ProcessorTimes timesBefore = ProcessorTimes.read(pids);
         final KernelCounters countsBefore = KernelCounters.read();
-        final Throughput result = exchange.catchUp(traders.closed(forNs));
+        final Throughput result = exchange.catchUp(traders.closed(loadNs));
         final KernelCounters counts = KernelCounters.read().since(countsBefore);
         final ProcessorTimes times = ProcessorTimes.read(pids);
         final StoredBytes stored = StoredBytes.read(exchange.running()).since(storedBefore);

@@ -66,8 +66,7 @@ record PageRequest(String name, int limit, History.SqlQuery<List<Long>> query, S
                 name,
                 span.limit(),
                 connection -> stored.run(connection).value().stream().map(id).toList(),
-                "SELECT id FROM (" + allIds + ") ids WHERE id >= " + span.fromId() + " AND id < " + span.beforeId()
-                        + " ORDER BY id" + (span.oldestFirst() ? "" : " DESC") + " LIMIT " + (span.limit() + 1));
+                "SELECT id FROM (" + allIds + ") ids ORDER BY id DESC LIMIT " + (span.limit() + 1));
     }
 
     List<Long> expectedIds(final Connection connection) throws SQLException {

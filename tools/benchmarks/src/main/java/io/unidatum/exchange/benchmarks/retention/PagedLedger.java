@@ -1,6 +1,5 @@
 package io.unidatum.exchange.benchmarks.retention;
 
-import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +9,6 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 
@@ -31,7 +28,6 @@ final class PagedLedger {
 
     static final LocalDate FIRST_DAY = LocalDate.of(2024, 1, 1);
 
-    private static final int MONTHS = 3;
     private static final int DAYS_AHEAD = 7;
 
     /** Autovacuum never analyses an empty partition or a partitioned table, so the planner must manage without. */
@@ -58,32 +54,10 @@ final class PagedLedger {
         values.put("$start", "timestamptz '" + FIRST_DAY + "Z'");
     }
 
-    /** Generates three months of trades without their orders. Each partition is indexed after it is loaded. */
-    void generateMonths(final long trades) throws SQLException {
-        final long perMonth = (trades + MONTHS - 1) / MONTHS;
-        try (Connection connection = source.getConnection()) {
-            begin(connection, "month", perMonth, trades);
-            final CompletableFuture<?>[] loads = new CompletableFuture<?>[MONTHS];
-            for (int month = 0; month < MONTHS; month++) {
-                final LocalDate firstDay = FIRST_DAY.plusMonths(month);
-                values.put("$month", "timestamptz '" + firstDay + "Z'");
-                values.put("$partition", "trades_" + firstDay.toString().replace('-', '_'));
-                select(month * perMonth, Math.min(trades, (month + 1) * perMonth));
-                final String sql = sql("session") + sql("month_of_trades");
-                loads[month] = CompletableFuture.runAsync(() -> load(sql), task -> Daemons.start("month", task));
-            }
-            CompletableFuture.allOf(loads).join();
-            for (int month = 0; month < MONTHS; month++) {
-                ensurePartitions(connection, FIRST_DAY.plusMonths(month));
-            }
-            finish(connection);
-        }
-    }
-
     /** Generates trades and orders in daily partitions. Five partly filled orders are open at each midnight. */
     void generateDays(final int days, final long tradesPerDay) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            begin(connection, "day", tradesPerDay, days * tradesPerDay);
+            begin(connection, tradesPerDay, days * tradesPerDay);
             Sql.execute(connection, "UPDATE partition_plan SET unit = 'day', ahead = " + DAYS_AHEAD);
             for (int day = 0; day < days; day++) {
                 ensurePartitions(connection, FIRST_DAY.plusDays(day));
@@ -102,11 +76,9 @@ final class PagedLedger {
         Sql.execute(connection, "CHECKPOINT");
     }
 
-    private void begin(final Connection connection, final String unit, final long perUnit, final long trades)
-            throws SQLException {
-        values.put("$unit", "interval '1 " + unit + "'");
-        values.put("$step", "(interval '" + (unit.equals("day") ? "24 hours" : "672 hours") + "' / " + perUnit + ")");
-        values.put("$perUnit", perUnit);
+    private void begin(final Connection connection, final long perDay, final long trades) throws SQLException {
+        values.put("$step", "(interval '24 hours' / " + perDay + ")");
+        values.put("$perDay", perDay);
         values.put("$total", trades);
         Flyway.configure().dataSource(source).outputQueryResults(false).load().migrate();
         Sql.execute(connection, sql("session"));
@@ -125,14 +97,6 @@ final class PagedLedger {
 
     private static void ensurePartitions(final Connection connection, final LocalDate day) throws SQLException {
         Sql.execute(connection, "SELECT ensure_partitions('" + day + "Z')");
-    }
-
-    private void load(final String sql) {
-        try (Connection connection = source.getConnection()) {
-            Sql.execute(connection, sql);
-        } catch (final SQLException ex) {
-            throw new CompletionException(ex);
-        }
     }
 
     private String sql(final String name) {

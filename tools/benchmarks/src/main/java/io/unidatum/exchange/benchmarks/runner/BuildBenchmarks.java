@@ -69,8 +69,7 @@ public final class BuildBenchmarks {
 
     private static ComparisonException tooOld(final String from) {
         return new ComparisonException("FROM=" + from + " has no benchmarks that can take turns with this build's."
-                + " Name version 0.5.0 or later, with its benchmarks."
-                + " Only NAME=path and NAME=feed compare older builds.");
+                + " Name version 0.5.0 or later, with its benchmarks.");
     }
 
     private static Output run(final String... command) throws IOException, InterruptedException {

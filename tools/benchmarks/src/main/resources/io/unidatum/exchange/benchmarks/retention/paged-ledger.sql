@@ -32,7 +32,7 @@ INSERT INTO journal_position VALUES ('ledger', 0, 0, 0, 0, 0, 0);
 SELECT i + 1, 10000000 + 4 * i, market, i + 1, 10000000000, 1000000, 100000000, 2 * i + 1, 2 * i + 2,
   CASE WHEN share < 30 THEN $busy ELSE 2000 + (market * 5 + hash / 100 % 50) % 1000 END,
   coalesce(small, CASE WHEN share >= 85 THEN $busy ELSE 3000 + (market * 5 + hash / 5000 % 50) % 1000 END),
-  100000, 200000, $start + i / $perUnit * $unit + i % $perUnit * $step,
+  100000, 200000, $start + i / $perDay * interval '1 day' + i % $perDay * $step,
   CASE WHEN small IS NULL THEN 1 + hash / 250000 % 2 ELSE 1 END
 FROM (
   SELECT i, hash, hash % 100 AS share, 1 + (hash >> 40) * (hash >> 40) * $markets / (1::bigint << 40) AS market,
@@ -42,14 +42,6 @@ FROM (
     SELECT i, hashint8extended(i, 1) & ((1::bigint << 60) - 1) AS hash
     FROM (SELECT generate_series($first::bigint, $last)) numbers (i) OFFSET 0) hashes
   OFFSET 0) matches
-
--- name: month_of_trades
--- The table is unlogged only to load faster. It is read like any other.
-CREATE UNLOGGED TABLE $partition (LIKE trades INCLUDING DEFAULTS);
-INSERT INTO $partition $trades;
-ALTER TABLE $partition ADD PRIMARY KEY (trade_id);
-ALTER TABLE trades ATTACH PARTITION $partition FOR VALUES FROM ($month) TO ($month + $unit);
-INSERT INTO partitions VALUES ('trades', $month, $month + $unit, '$partition');
 
 -- name: day_of_trades
 -- The makers' orders of a day's last five trades are half filled. They are cancelled early on the next day, if any.

@@ -48,6 +48,14 @@ class OverloadVerdictTest {
     }
 
     @Test
+    void shouldTellUnsentOrdersFromUnansweredOnes() {
+        final Sample sample = second(100, 99);
+        sample.gaveUp();
+
+        assertThat(problems(sample, 0, 0)).containsExactly("orders that found no free connection in time: 1");
+    }
+
+    @Test
     void shouldJudgeThroughputByTheMedianTurnButElectionsByAll() {
         final CurvePoint median = turn(second(79, 121), 0, 0);
         final OverloadVerdict verdict =

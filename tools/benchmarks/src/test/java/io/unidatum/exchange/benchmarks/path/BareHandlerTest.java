@@ -18,7 +18,8 @@ class BareHandlerTest {
     @Slow
     void shouldAnswerEachRequest() throws Exception {
         try (BareExchange exchange = new BareExchange(1, folder);
-                HttpLoad load = new HttpLoad(exchange.port(), 4, RestOrders::of)) {
+                HttpLoad load = new HttpLoad(
+                        exchange.port(), 4, line -> RestOrder.backAndForth(AccountKeys.UNREGISTERED, line))) {
             final Sample closed = load.closed(4, TimeUnit.MILLISECONDS.toNanos(100));
             assertThat(closed.responses()).isGreaterThanOrEqualTo(4);
             final Sample open = load.open(TimeUnit.MILLISECONDS.toNanos(1), TimeUnit.MILLISECONDS.toNanos(100));

@@ -13,7 +13,7 @@ class FeedPlanTest {
         final FeedPlan plan = FeedPlan.of(new Settings(Map.of()));
 
         assertThat(plan.cases()).hasSize(4 * FeedChannel.values().length);
-        assertThat(plan.audiences()).containsExactly(1, 1_000);
+        assertThat(plan.audiences()).containsExactly(1, 100, 1_000);
         assertThat(plan.hasOrders() && plan.hasIdle()).isTrue();
     }
 

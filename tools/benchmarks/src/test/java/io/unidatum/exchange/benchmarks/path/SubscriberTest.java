@@ -30,7 +30,7 @@ class SubscriberTest {
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get();
-            new Subscriber(poller, server.actualPort(), FeedChannel.TRADES.subscription("DEC/USD", 0), received::add);
+            FeedChannel.TRADES.subscribe(poller, server.actualPort(), "DEC/USD", null, received::add);
             poller.start();
             assertThat(received.poll(60, TimeUnit.SECONDS)).contains("\"channel\":\"trades\"");
             for (final String message : messages) {

@@ -54,8 +54,8 @@ import quickfix.field.Username;
 public final class FixClient extends ApplicationAdapter implements AutoCloseable {
     private static final int CUSTOMER_HEARTBEAT_S = 3;
 
-    /** The longest interval that the gateway allows, because an idle test account does not read or send. */
-    private static final int TEST_HEARTBEAT_S = 300;
+    /** The longest interval that the gateway allows, because an idle quiet session does not read or send. */
+    private static final int QUIET_HEARTBEAT_S = 300;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final long RECONNECT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -74,7 +74,12 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     private volatile boolean isLogging;
     private volatile boolean isClosed;
 
-    private FixClient(final String name, final String user, final ApiKey key, final Consumer<Message> listener) {
+    private FixClient(
+            final String name,
+            final String user,
+            final ApiKey key,
+            final boolean isQuiet,
+            final Consumer<Message> listener) {
         this.user = user;
         this.key = key;
         this.listener = listener;
@@ -83,8 +88,8 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         settings.setBool(Session.SETTING_NON_STOP_SESSION, true);
         settings.setBool(Session.SETTING_USE_DATA_DICTIONARY, false);
         settings.setLong(Initiator.SETTING_RECONNECT_INTERVAL, 1);
-        settings.setLong(Session.SETTING_HEARTBTINT, key == null ? TEST_HEARTBEAT_S : CUSTOMER_HEARTBEAT_S);
-        if (key == null) {
+        settings.setLong(Session.SETTING_HEARTBTINT, isQuiet ? QUIET_HEARTBEAT_S : CUSTOMER_HEARTBEAT_S);
+        if (isQuiet) {
             settings.setBool(Session.SETTING_PERSIST_MESSAGES, false);
             settings.setLong(Session.SETTING_LOGON_TIMEOUT, TIMEOUT.toSeconds());
         }
@@ -98,14 +103,24 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
 
     /** Creates a customer's session, which signs its logons and resends what the gateway has missed. */
     public static FixClient ofKey(final String name, final ApiKey key, final Consumer<Message> listener) {
-        return new FixClient(name, key.id(), key, listener);
+        return new FixClient(name, key.id(), key, false, listener);
     }
 
     /** Creates a test account's session. It keeps no sent messages, and skips those that the gateway has missed. */
     public static FixClient ofTestAccount(final long account, final Consumer<Message> listener) {
+        return quiet(Long.toString(account), null, listener);
+    }
+
+    /** Creates a session that signs its logons, but is otherwise like a test account's. */
+    public static FixClient ofLoad(final ApiKey key, final Consumer<Message> listener) {
+        return quiet(key.id(), key, listener);
+    }
+
+    private static FixClient quiet(final String user, final ApiKey key, final Consumer<Message> listener) {
         // Use a new session name: an existing session would first receive reports of the account's recent REST orders.
-        final String name = account + "-" + Long.toString(System.nanoTime(), Character.MAX_RADIX);
-        return new FixClient(name, Long.toString(account), null, listener);
+        final String name = user + "-" + Long.toString(System.nanoTime(), Character.MAX_RADIX);
+
+        return new FixClient(name, user, key, true, listener);
     }
 
     /** Returns a field's value, or an empty string if it is absent. */

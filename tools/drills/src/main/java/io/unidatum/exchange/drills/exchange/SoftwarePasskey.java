@@ -1,4 +1,4 @@
-package io.unidatum.exchange.system;
+package io.unidatum.exchange.drills.exchange;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +14,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /** A software WebAuthn authenticator that creates user-verified passkeys. */
-final class SoftwarePasskey {
+public final class SoftwarePasskey {
     /** The flags for user present, user verified, and credential data included. */
     private static final byte FLAGS = 0x45;
 
@@ -29,7 +29,7 @@ final class SoftwarePasskey {
      * @param origin the page's origin.
      * @return the credential as JSON, with single quotes.
      */
-    static String make(final JsonNode options, final String origin) {
+    public static String make(final JsonNode options, final String origin) {
         final Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         final String client = "{\"type\":\"webauthn.create\",\"challenge\":\""
                 + options.path("challenge").asText() + "\",\"origin\":\"" + origin + "\",\"crossOrigin\":false}";

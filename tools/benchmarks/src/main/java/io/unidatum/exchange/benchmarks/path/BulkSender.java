@@ -1,4 +1,4 @@
-package io.unidatum.exchange.benchmarks.capacity;
+package io.unidatum.exchange.benchmarks.path;
 
 import io.unidatum.exchange.client.ClientDriver;
 import io.unidatum.exchange.client.ClusterClient;
@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** A cluster session that sends large numbers of commands, with the key of one of the exchange's own roles. */
-final class BulkSender implements AutoCloseable {
+public final class BulkSender implements AutoCloseable {
     /** Encodes one command of a series. */
     @FunctionalInterface
-    interface Series {
+    public interface Series {
         void encode(CommandEncoder command, long index);
     }
 
@@ -45,7 +45,8 @@ final class BulkSender implements AutoCloseable {
     private final ClusterClient client;
     private boolean requiresProofs;
 
-    BulkSender(final RunningExchange exchange, final ClientDriver driver, final String role) throws IOException {
+    /** Opens a session as {@code operator} or {@code gateway}. */
+    public BulkSender(final RunningExchange exchange, final ClientDriver driver, final String role) throws IOException {
         final ClusterClientContext ctx = new ClusterClientContext();
         ctx.members = exchange.members();
         ctx.key = Ed25519Key.load(exchange.dataFolder().resolve("secrets").resolve(role + ".key"));
@@ -57,11 +58,11 @@ final class BulkSender implements AutoCloseable {
     /**
      * Limits the signed commands in flight to {@code SIGNED_WINDOW}. Call this once the exchange verifies signatures.
      */
-    void expectProofs() {
+    public void expectProofs() {
         requiresProofs = true;
     }
 
-    long sessionId() {
+    public long sessionId() {
         return client.clusterSessionId();
     }
 
@@ -70,7 +71,7 @@ final class BulkSender implements AutoCloseable {
      *
      * @throws IllegalStateException if any is rejected.
      */
-    void apply(final long count, final Series series) {
+    public void apply(final long count, final Series series) {
         final Map<RejectReason, Long> outcomes = send(count, series);
         if (outcomes.keySet().stream().anyMatch(reason -> reason != RejectReason.NONE)) {
             throw new IllegalStateException("commands were rejected: " + outcomes);
@@ -78,7 +79,7 @@ final class BulkSender implements AutoCloseable {
     }
 
     /** Sends commands and counts their outcomes. Commands that are rejected as {@code OVERLOADED} are retried. */
-    Map<RejectReason, Long> send(final long count, final Series series) {
+    public Map<RejectReason, Long> send(final long count, final Series series) {
         return send(count, series, VALIDITY, true);
     }
 
@@ -86,7 +87,7 @@ final class BulkSender implements AutoCloseable {
      * Sends commands without retrying, and counts their outcomes. Each occupies the exchange's request table for the
      * {@code validity} period.
      */
-    Map<RejectReason, Long> flood(final long count, final Series series, final Duration validity) {
+    public Map<RejectReason, Long> flood(final long count, final Series series, final Duration validity) {
         return send(count, series, validity, false);
     }
 
