@@ -7,6 +7,7 @@ import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,20 +24,17 @@ final class AliasDatabase implements AutoCloseable {
     private static final int ROWS_PER_DELETE = 10_000;
     private static final int MAX_DELETES = 1_000;
 
-    private static final String WRITE = """
-            WITH news AS (
-              SELECT *, order_id = 0 AND client_order_id = '' AS is_withdrawn
-              FROM unnest(?::bigint[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::text[])
-                AS n (account_id, kind, name, given_ns, order_id, client_order_id)
-            ), withdrawn AS (
-              DELETE FROM fix.alias a USING news n WHERE is_withdrawn
-                AND (a.account_id, a.kind, a.name, a.given_ns) = (n.account_id, n.kind, n.name, n.given_ns)
-            )
-            INSERT INTO fix.alias (account_id, kind, name, given_ns, order_id, client_order_id)
-            SELECT account_id, kind, name, given_ns, order_id, client_order_id FROM news WHERE NOT is_withdrawn
+    private static final String ROWS = """
+            unnest(?::bigint[], ?::text[], ?::text[], ?::bigint[], ?::bigint[], ?::text[])
+              AS n (account_id, kind, name, given_ns, order_id, client_order_id)""";
+    private static final String ASSIGN = """
+            INSERT INTO fix.alias (account_id, kind, name, given_ns, order_id, client_order_id) SELECT * FROM %s
             ON CONFLICT (account_id, kind, name, given_ns)
-            DO UPDATE SET order_id = excluded.order_id, client_order_id = excluded.client_order_id""";
-
+            DO UPDATE SET order_id = excluded.order_id, client_order_id = excluded.client_order_id""".formatted(ROWS);
+    private static final String WITHDRAW = """
+            DELETE FROM fix.alias a USING %s
+            WHERE (a.account_id, a.kind, a.name, a.given_ns) = (n.account_id, n.kind, n.name, n.given_ns)
+            """.formatted(ROWS);
     private static final String FIND = """
             SELECT given_ns, order_id, client_order_id FROM fix.alias
             WHERE account_id = ? AND kind = ? AND name = ? AND (order_id <> 0 OR client_order_id <> '')
@@ -83,28 +81,39 @@ final class AliasDatabase implements AutoCloseable {
         this.pool = new PoolBuilder("aliases", direct, connections).build();
     }
 
-    /** Stores aliases in one statement. Of several versions of an alias, the last one wins. A withdrawn one is
-     * deleted. */
+    /** Stores aliases, and deletes those that are withdrawn. Of several versions of an alias, the last one wins. */
     void write(final List<Alias> versions) throws SQLException {
         final Map<Alias, Alias> latest = new HashMap<>();
         versions.forEach(alias -> latest.put(alias.naming(Alias.NO_ORDER), alias));
         try {
-            upsert(latest.values());
+            apply(latest.values());
         } catch (final SQLException ex) {
             if (!UNDEFINED_TABLE.equals(ex.getSQLState())) {
                 throw ex;
             }
             // A gateway without FIX ports has not created the tables.
             Migrations.apply(direct, SCHEMA);
-            upsert(latest.values());
+            apply(latest.values());
         }
     }
 
-    private void upsert(final Collection<Alias> aliases) throws SQLException {
+    /** Withdrawals are rare, so they have a statement of their own. */
+    private void apply(final Collection<Alias> aliases) throws SQLException {
+        final List<Alias> assigned = new ArrayList<>();
+        final List<Alias> withdrawn = new ArrayList<>();
+        aliases.forEach(alias -> (alias.isWithdrawn() ? withdrawn : assigned).add(alias));
+        change(WITHDRAW, withdrawn);
+        change(ASSIGN, assigned);
+    }
+
+    private void change(final String sql, final List<Alias> aliases) throws SQLException {
+        if (aliases.isEmpty()) {
+            return;
+        }
         try (Connection connection = pool.getConnection()) {
             Sql.change(
                     connection,
-                    WRITE,
+                    sql,
                     aliases.stream().mapToLong(alias -> alias.key().account()).toArray(),
                     aliases.stream().map(alias -> alias.key().kind().name()).toArray(String[]::new),
                     aliases.stream().map(alias -> alias.key().name()).toArray(String[]::new),
