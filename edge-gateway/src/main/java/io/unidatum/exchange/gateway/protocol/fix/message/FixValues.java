@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.protocol.fix.message;
 
+import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.OrderStatus;
@@ -7,12 +8,8 @@ import io.unidatum.exchange.sbe.common.OrderType;
 import io.unidatum.exchange.sbe.common.SelfTradePrevention;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TimeInForce;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.util.concurrent.TimeUnit;
 import quickfix.FieldMap;
 import quickfix.Message;
-import quickfix.UtcTimestampPrecision;
 import quickfix.field.MsgType;
 
 /** Converts amounts, times and order terms to FIX field values. Stateless. */
@@ -26,14 +23,15 @@ public final class FixValues {
 
     /** Sets a timestamp field from a cluster time in ns. */
     public static void putTime(final FieldMap fields, final int field, final long timeNs) {
-        final long seconds = Math.floorDiv(timeNs, TimeUnit.SECONDS.toNanos(1));
-        final LocalDateTime time = LocalDateTime.ofEpochSecond(
-                seconds, (int) Math.floorMod(timeNs, TimeUnit.SECONDS.toNanos(1)), ZoneOffset.UTC);
-        fields.setUtcTimeStamp(field, time, UtcTimestampPrecision.MICROS);
+        // FIX writes 2026-01-31T12:00:00.123456Z as 20260131-12:00:00.123456.
+        final String iso = Times.text(timeNs);
+        final StringBuilder text = new StringBuilder(iso.length());
+        text.append(iso, 0, 4).append(iso, 5, 7).append(iso, 8, 10).append('-').append(iso, 11, iso.length() - 1);
+        fields.setString(field, text.toString());
     }
 
     public static Message message(final String type) {
-        final Message message = new Message();
+        final Message message = new PlainMessage();
         message.getHeader().setString(MsgType.FIELD, type);
         return message;
     }

@@ -10,6 +10,7 @@ import io.unidatum.exchange.protocol.OrderTypes;
 import io.unidatum.exchange.sbe.common.CancelReason;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import quickfix.Group;
+import quickfix.Message;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
 import quickfix.field.CumQty;
@@ -25,6 +26,7 @@ import quickfix.field.MaxFloor;
 import quickfix.field.MiscFeeAmt;
 import quickfix.field.MiscFeeCurr;
 import quickfix.field.MiscFeeType;
+import quickfix.field.MsgType;
 import quickfix.field.NoMiscFees;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrdType;
@@ -38,7 +40,6 @@ import quickfix.field.Text;
 import quickfix.field.TimeInForce;
 import quickfix.field.TransactTime;
 import quickfix.field.WorkingIndicator;
-import quickfix.fix44.ExecutionReport;
 
 /** Writes execution reports, for order sessions and drop copies alike. Stateless. */
 public final class ReportWriter {
@@ -48,7 +49,7 @@ public final class ReportWriter {
     private ReportWriter() {}
 
     /** Builds the report of an execution. */
-    public static ExecutionReport of(final Execution execution) {
+    public static Message of(final Execution execution) {
         return of(execution, execution.order().clientOrderId(), null);
     }
 
@@ -58,9 +59,9 @@ public final class ReportWriter {
      * @param name the order's current ClOrdID, or that of the request that caused the execution.
      * @param original the ClOrdID before that request, or null if the report is unsolicited.
      */
-    public static ExecutionReport of(final Execution execution, final String name, final String original) {
+    public static Message of(final Execution execution, final String name, final String original) {
         final OrderRecord order = execution.order();
-        final ExecutionReport report = order(order, name);
+        final Message report = order(order, name);
         report.setString(ExecID.FIELD, Long.toString(execution.position()));
         report.setChar(ExecType.FIELD, type(execution));
         FixValues.putTime(report, TransactTime.FIELD, execution.timeNs());
@@ -76,8 +77,8 @@ public final class ReportWriter {
     }
 
     /** Builds the response to an order status request. */
-    public static ExecutionReport ofStatus(final OrderRecord order, final String name) {
-        final ExecutionReport report = order(order, name);
+    public static Message ofStatus(final OrderRecord order, final String name) {
+        final Message report = order(order, name);
         report.setString(ExecID.FIELD, "0");
         report.setChar(ExecType.FIELD, ORDER_STATUS);
         FixValues.putTime(report, TransactTime.FIELD, order.updatedNs());
@@ -85,8 +86,8 @@ public final class ReportWriter {
         return report;
     }
 
-    private static ExecutionReport order(final OrderRecord order, final String name) {
-        final ExecutionReport report = new ExecutionReport();
+    private static Message order(final OrderRecord order, final String name) {
+        final Message report = FixValues.message(MsgType.EXECUTION_REPORT);
         if (!name.isEmpty()) {
             report.setString(ClOrdID.FIELD, name);
         }
@@ -115,7 +116,7 @@ public final class ReportWriter {
         return report;
     }
 
-    private static void putOptions(final ExecutionReport report, final OrderRecord order) {
+    private static void putOptions(final Message report, final OrderRecord order) {
         final OrderSpec terms = order.spec();
         final OrderState state = order.state();
         if (terms.postOnly()) {
@@ -147,7 +148,7 @@ public final class ReportWriter {
         }
     }
 
-    private static void putFill(final ExecutionReport report, final Fill fill, final String symbol) {
+    private static void putFill(final Message report, final Fill fill, final String symbol) {
         report.setString(LastPx.FIELD, FixValues.decimal(fill.price()));
         report.setString(LastQty.FIELD, FixValues.decimal(fill.quantity()));
         report.setString(Tags.TRADE_ID, Long.toUnsignedString(fill.tradeId()));
@@ -156,7 +157,7 @@ public final class ReportWriter {
         fee.setString(MiscFeeAmt.FIELD, FixValues.decimal(fill.fee()));
         fee.setString(MiscFeeCurr.FIELD, MarketNames.quote(symbol));
         fee.setString(MiscFeeType.FIELD, MiscFeeType.EXCHANGE_FEES);
-        report.addGroup(fee);
+        report.addGroupRef(fee);
     }
 
     private static char type(final Execution execution) {

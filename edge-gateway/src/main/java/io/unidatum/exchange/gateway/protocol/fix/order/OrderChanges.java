@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
 import quickfix.Message;
@@ -40,6 +41,7 @@ import quickfix.field.Symbol;
  */
 record OrderChanges(Core core) {
     private static final long MATCH_WAIT_MS = 2_000;
+    private static final Pattern ID = Pattern.compile("[1-9][0-9]{0,17}");
 
     /** Stands for the order of a list that has not been looked up yet. */
     private static final OrderRef NOT_YET_KNOWN = OrderRef.of(Long.MAX_VALUE);
@@ -415,7 +417,7 @@ record OrderChanges(Core core) {
 
     private static OrderRef byId(final Message message, final int field) throws FieldNotFound, IncorrectTagValue {
         final String text = message.getString(field);
-        if (!text.matches("[1-9][0-9]{0,17}")) {
+        if (!ID.matcher(text).matches()) {
             throw new IncorrectTagValue(field, text, "must be a number above 0");
         }
         return OrderRef.of(Long.parseLong(text));

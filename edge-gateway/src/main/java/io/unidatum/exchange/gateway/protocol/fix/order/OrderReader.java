@@ -20,6 +20,7 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectTagValue;
@@ -47,6 +48,7 @@ record OrderReader(InstrumentDirectory instruments) {
     private static final int PEG_PRICE_TYPE = 1094;
     private static final int SOR = 25032;
     private static final int MAX_BIPS = 9_999;
+    private static final Pattern INSTRUCTIONS = Pattern.compile("[6E]?( [6E])?");
 
     /** Fields of unsupported features. Any value other than N is rejected. */
     private static final Map<Integer, String> UNSUPPORTED = new TreeMap<>(Map.of(
@@ -150,7 +152,7 @@ record OrderReader(InstrumentDirectory instruments) {
     /** Returns ExecInst; empty if there is none. */
     static String instructions(final FieldMap fields) throws IncorrectTagValue {
         final String text = fields.getOptionalString(ExecInst.FIELD).orElse("");
-        if (!text.matches("[6E]?( [6E])?")) {
+        if (!text.isEmpty() && !INSTRUCTIONS.matcher(text).matches()) {
             throw new IncorrectTagValue(
                     ExecInst.FIELD, text, "ExecInst (18): must be 6 (post only), E (reduce only) or both");
         }

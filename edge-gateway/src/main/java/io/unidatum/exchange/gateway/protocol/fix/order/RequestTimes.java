@@ -7,6 +7,8 @@ import io.unidatum.exchange.gateway.protocol.fix.message.Tags;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixClient;
 import java.time.ZoneOffset;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.field.OrigSendingTime;
@@ -21,6 +23,9 @@ final class RequestTimes {
     /** A client needs time to notice a lost connection and log on again, so a copy may start its window this late. */
     private static final long MAX_RESEND_DELAY_MS =
             OrderEntry.DEDUPLICATION_WINDOW.toMillis() - RequestTime.DEFAULT_WINDOW_MS;
+
+    private static final Predicate<String> IS_WINDOW =
+            Pattern.compile("[0-9]{1,9}(\\.[0-9]*)?").asMatchPredicate();
 
     private final FixClient client;
     private final ConnectionOrder order = new ConnectionOrder(LongUnaryOperator.identity());
@@ -68,7 +73,7 @@ final class RequestTimes {
     private static long recvWindowMs(final Message message) {
         return message.getHeader()
                 .getOptionalString(Tags.RECV_WINDOW)
-                .filter(text -> text.matches("[0-9]{1,9}(\\.[0-9]*)?"))
+                .filter(IS_WINDOW)
                 .map(text -> (long) Double.parseDouble(text))
                 .orElse(0L);
     }

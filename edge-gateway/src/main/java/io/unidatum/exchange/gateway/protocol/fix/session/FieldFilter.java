@@ -1,6 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.fix.session;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,7 +15,6 @@ import quickfix.field.SessionRejectReason;
 record FieldFilter(DataDictionary dictionary) {
     private static final char SOH = '\u0001';
     private static final int CHECKSUM_LENGTH = "10=000|".length();
-    private static final int CHECKSUM_MODULUS = 256;
     private static final int DECIMAL = 10;
 
     /**
@@ -60,7 +58,9 @@ record FieldFilter(DataDictionary dictionary) {
             value = text.substring(equals + 1, delimiter);
             final Pattern values = descriptive.get(tag);
             if (values != null && values.matcher(value).matches() || isCancel && !isReadInCancel(type, tag)) {
-                removedSum += text.substring(start, delimiter + 1).chars().sum();
+                for (int i = start; i <= delimiter; i++) {
+                    removedSum += text.charAt(i);
+                }
             } else {
                 kept.append(text, start, delimiter + 1);
             }
@@ -70,9 +70,7 @@ record FieldFilter(DataDictionary dictionary) {
             return text;
         }
         final int checksum = Integer.parseInt(text, end + "10=".length(), text.length() - 1, DECIMAL);
-        return kept
-                + String.format(Locale.ROOT, "10=%03d", Math.floorMod(checksum - removedSum, CHECKSUM_MODULUS))
-                + SOH;
+        return kept.append(WireText.checksumField(checksum - removedSum)).toString();
     }
 
     /** Reducing risk must always work, so a cancel ignores every field that does not select its orders. */
