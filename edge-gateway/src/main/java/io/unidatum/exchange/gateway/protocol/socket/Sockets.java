@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.local.SynchronizationStrategy;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.unidatum.exchange.gateway.settings.TlsFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -35,6 +36,19 @@ public final class Sockets {
         } else {
             vertx.setTimer(delayMs, timer -> closeAfter(vertx, socket, 0));
         }
+    }
+
+    /**
+     * Reads a socket only once in each pass of the event loop, which is at most 64 KiB. A client that sends faster than
+     * the gateway works then waits in its own socket, instead of delaying responses and other connections.
+     */
+    public static void readInTurns(final NetSocket socket) {
+        final MaxMessagesRecvByteBufAllocator reads = ((NetSocketInternal) socket)
+                .channelHandlerContext()
+                .channel()
+                .config()
+                .getRecvByteBufAllocator();
+        reads.maxMessagesPerRead(1);
     }
 
     /** Creates a rate limiter for the given number of messages per second. */

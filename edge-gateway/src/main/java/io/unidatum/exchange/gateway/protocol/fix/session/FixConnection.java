@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.fix.session;
 
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ProxyHeader;
+import io.unidatum.exchange.gateway.protocol.socket.Sockets;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.Optional;
@@ -106,6 +107,7 @@ final class FixConnection {
     /** Called when the stored session belongs to this connection. */
     void onLoggedOn(final FixSession session) {
         state = new LoggedOn(session);
+        Sockets.readInTurns(socket);
     }
 
     /** Ends the connection in response to a first message that is an invalid Logon. */
