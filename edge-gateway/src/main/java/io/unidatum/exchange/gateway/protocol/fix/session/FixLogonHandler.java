@@ -134,6 +134,7 @@ final class FixLogonHandler {
         // A client may reconnect before the loss of its old connection is noticed, so store the old connection's
         // sequence numbers first.
         port.sessionsOf(logon.key()).forEach(other -> other.store().storeNumbers());
+        port.writes().flush();
         final int skipped = unsequencedLogouts.getOrDefault(logon.key(), 0);
         port.sessions()
                 .open(logon, port.keys().firmOf(logon.key().account()), skipped, connection::isLoggingOn)

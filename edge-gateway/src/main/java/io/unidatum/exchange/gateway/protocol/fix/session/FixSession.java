@@ -73,7 +73,10 @@ final class FixSession implements FixClient {
         this.logon = logon;
         this.clock = new ClientClock(logon.sentAt().toEpochMilli(), logon.receivedMs());
         this.storeWatch = new StoreWatch(port, this);
-        this.store = new SessionStore(storeWatch, stored, port.sessions()::write);
+        this.store = new SessionStore(
+                storeWatch,
+                stored,
+                logon.key().purpose().isPersistent() ? port.writes()::onChanged : SessionWrite::skip);
         this.receipts = new Receipts(store, connection.outbox());
         this.gate = port.sessions().gateFor(store, port::pausedNs);
         this.input = new SessionInput(port, this, connection.inbox(), gate);
@@ -261,6 +264,8 @@ final class FixSession implements FixClient {
             LOGGER.warn("event=fix_session_failed session={}", key(), ex);
         }
         store.storeNumbers();
+        // A cancel that is executed from now on gets no response, and must leave no trace in the stored state.
+        port.writes().flush();
     }
 
     private void runTimers() {
@@ -370,7 +375,7 @@ final class FixSession implements FixClient {
 
     @Override
     public BooleanSupplier receipt() {
-        return store.last().isStored()::get;
+        return store.last()::isStored;
     }
 
     @Override

@@ -36,6 +36,7 @@ public final class FixVerticle extends VerticleBase {
     private final FixPurpose purpose;
     private final FixService service;
     private final Parts parts;
+    private final WriteCollector writes;
     private final SocketQuota pendingQuota;
     private final SocketQuota sessionQuota;
     private final Set<FixConnection> connections = new HashSet<>();
@@ -65,6 +66,7 @@ public final class FixVerticle extends VerticleBase {
         this.purpose = purpose;
         this.service = service;
         this.parts = parts;
+        this.writes = new WriteCollector(this::execute, parts.sessions()::write);
         final String kind = "fix_" + purpose.name().toLowerCase(Locale.ROOT);
         pendingQuota = parts.channels().quota(kind + "_pending", settings.maxSessions);
         sessionQuota = parts.channels().quota(kind, settings.maxSessions);
@@ -115,6 +117,10 @@ public final class FixVerticle extends VerticleBase {
 
     Sessions sessions() {
         return parts.sessions();
+    }
+
+    WriteCollector writes() {
+        return writes;
     }
 
     ClusterContact contact() {

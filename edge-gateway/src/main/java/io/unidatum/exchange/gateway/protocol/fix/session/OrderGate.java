@@ -66,7 +66,7 @@ final class OrderGate {
             return false;
         }
         final boolean wasHolding = !isRefusing;
-        if (probe.isStored().get()) {
+        if (probe.isStored()) {
             probe = null;
             isRefusing = false;
             return wasHolding;

@@ -24,7 +24,7 @@ final class Outbox {
 
     private record Outbound(String text, SessionWrite write) {
         boolean isFree() {
-            return write == null || write.isStored().get();
+            return write == null || write.isStored();
         }
     }
 

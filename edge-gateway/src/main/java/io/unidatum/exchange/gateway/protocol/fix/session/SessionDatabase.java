@@ -8,14 +8,7 @@ import io.unidatum.exchange.runtime.postgres.PoolBuilder;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
-import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
@@ -29,36 +22,6 @@ final class SessionDatabase implements AutoCloseable {
 
     /** Replaces the pool's short timeout, which is meant for clients' requests. */
     private static final int CLEANING_TIMEOUT_MS = 300_000;
-
-    /** A writer with a stale term updates no session row, and therefore stores no messages or notes. */
-    private static final String WRITE = """
-            WITH kept AS (
-              UPDATE fix.session s SET epoch = n.epoch, next_out = n.next_out, next_in = n.next_in,
-                open_requests = n.open_requests, journal_position = n.journal_position, used_at = now()
-              FROM unnest(?::bigint[], ?::bigint[], ?::integer[], ?::integer[], ?::integer[], ?::text[], ?::bigint[])
-                AS n (session_id, term, epoch, next_out, next_in, open_requests, journal_position)
-              WHERE s.session_id = n.session_id AND s.term = n.term
-              RETURNING s.session_id
-            ), stored AS (
-              INSERT INTO fix.message (session_id, epoch, sequence, content)
-              SELECT m.session_id, m.epoch, m.sequence, m.content
-              FROM unnest(?::bigint[], ?::integer[], ?::integer[], ?::text[])
-                AS m (session_id, epoch, sequence, content)
-              JOIN kept USING (session_id)
-              ON CONFLICT DO NOTHING
-            ), news AS (
-              SELECT session_id, name, value
-              FROM unnest(?::bigint[], ?::text[], ?::text[]) AS n (session_id, name, value)
-              JOIN kept USING (session_id)
-            ), noted AS (
-              INSERT INTO fix.note (session_id, name, value)
-              SELECT session_id, name, value FROM news WHERE value IS NOT NULL
-              ON CONFLICT (session_id, name) DO UPDATE SET value = excluded.value
-            ), forgotten AS (
-              DELETE FROM fix.note old USING news
-              WHERE old.session_id = news.session_id AND old.name = news.name AND news.value IS NULL
-            )
-            SELECT session_id FROM kept""";
 
     private static final String LAST_EXPIRED = "SELECT sequence FROM fix.expiry WHERE session_id = ? AND epoch = ?";
 
@@ -125,7 +88,9 @@ final class SessionDatabase implements AutoCloseable {
 
     /** Returns the stored application messages in a range of sequence numbers. */
     List<String> messages(final long sessionId, final int epoch, final int first, final int last) throws SQLException {
-        return query(MESSAGES, row -> row.getString(1), sessionId, epoch, first, last);
+        try (Connection connection = pool.getConnection()) {
+            return Sql.list(connection, MESSAGES, row -> row.getString(1), sessionId, epoch, first, last);
+        }
     }
 
     /**
@@ -133,43 +98,9 @@ final class SessionDatabase implements AutoCloseable {
      * has since been taken over are discarded.
      */
     void write(final List<SessionWrite> writes) throws SQLException {
-        final Map<Long, SessionState> latest = new HashMap<>();
-        for (final SessionWrite write : writes) {
-            latest.merge(
-                    write.state().sessionId(), write.state(), (one, other) -> other.term() >= one.term() ? other : one);
+        try (Connection connection = pool.getConnection()) {
+            new WriteStatement(writes).execute(connection);
         }
-        final List<SessionWrite> present = writes.stream()
-                .filter(write -> write.state().term()
-                        == latest.get(write.state().sessionId()).term())
-                .toList();
-        final List<SessionWrite> messages =
-                present.stream().filter(write -> write.content() != null).toList();
-        // The last write of each note wins.
-        final Map<Map.Entry<Long, String>, String> notes = new HashMap<>();
-        for (final SessionWrite write : present) {
-            final SessionState state = write.state();
-            state.notes().forEach((name, value) -> notes.put(Map.entry(state.sessionId(), name), value));
-        }
-        final Set<Long> kept = Set.copyOf(query(
-                WRITE,
-                row -> row.getLong(1),
-                longs(latest.values(), SessionState::sessionId),
-                longs(latest.values(), SessionState::term),
-                numbers(latest.values(), SessionState::epoch),
-                numbers(latest.values(), SessionState::nextOut),
-                numbers(latest.values(), SessionState::nextIn),
-                texts(latest.values(), SessionState::openRequests),
-                longs(latest.values(), SessionState::position),
-                longs(messages, write -> write.state().sessionId()),
-                numbers(messages, write -> write.state().epoch()),
-                numbers(messages, SessionWrite::sequence),
-                texts(messages, SessionWrite::content),
-                longs(notes.keySet(), Map.Entry::getKey),
-                texts(notes.keySet(), Map.Entry::getValue),
-                texts(notes.values(), value -> value)));
-        present.stream()
-                .filter(write -> kept.contains(write.state().sessionId()))
-                .forEach(write -> write.isStored().set(true));
     }
 
     /** Deletes messages beyond a limit, and returns for how many sessions it did. */
@@ -183,25 +114,5 @@ final class SessionDatabase implements AutoCloseable {
     @Override
     public void close() {
         pool.close();
-    }
-
-    private <T> List<T> query(final String sql, final Sql.Row<T> row, final Object... values) throws SQLException {
-        try (Connection connection = pool.getConnection()) {
-            return Sql.list(connection, sql, row, values);
-        }
-    }
-
-    // Rows are bound as one array per column. The JDBC driver maps these array types natively.
-
-    private static <T> long[] longs(final Collection<T> rows, final ToLongFunction<T> column) {
-        return rows.stream().mapToLong(column).toArray();
-    }
-
-    private static <T> int[] numbers(final Collection<T> rows, final ToIntFunction<T> column) {
-        return rows.stream().mapToInt(column).toArray();
-    }
-
-    private static <T> String[] texts(final Collection<T> rows, final Function<T, String> column) {
-        return rows.stream().map(column).toArray(String[]::new);
     }
 }

@@ -5,20 +5,19 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import quickfix.MessageStore;
 import quickfix.MessageUtils;
 
 /**
- * The QuickFIX/J message store of a session that this gateway owns. It never waits for PostgreSQL: each message is
- * passed to the writer, and the connection holds it back until it is stored. Confined to the connection's event loop.
+ * The QuickFIX/J message store of a session that this gateway owns. It never waits for PostgreSQL: each message
+ * joins a write, and the connection holds it back until that is stored. Confined to the connection's event loop.
  */
 final class SessionStore implements MessageStore {
     private static final int MESSAGE_TYPE = 35;
 
     private final Date created = new Date();
-    private final Consumer<SessionWrite> writer;
+    private final Consumer<SessionWrite> onChanged;
     private final StoreWatch watch;
     private final long sessionId;
     private final long term;
@@ -34,9 +33,10 @@ final class SessionStore implements MessageStore {
     private int nextIn;
     private long position;
 
-    SessionStore(final StoreWatch watch, final SessionState state, final Consumer<SessionWrite> writer) {
+    /** {@code onChanged} is told of each change of a write, and must seal that write soon. */
+    SessionStore(final StoreWatch watch, final SessionState state, final Consumer<SessionWrite> onChanged) {
         this.watch = watch;
-        this.writer = writer;
+        this.onChanged = onChanged;
         this.sessionId = state.sessionId();
         this.term = state.term();
         this.epoch = state.epoch();
@@ -100,14 +100,14 @@ final class SessionStore implements MessageStore {
 
     /** Stores the session's state even if it is unchanged, to find out whether PostgreSQL commits. */
     SessionWrite probe() {
-        write(0, null);
+        write(null);
         return last;
     }
 
     /** Stores the sequence numbers and notes without a message, if they have changed. */
     void storeNumbers() {
         if (isChanged || !newNotes.isEmpty()) {
-            write(0, null);
+            write(null);
         }
     }
 
@@ -121,7 +121,7 @@ final class SessionStore implements MessageStore {
     @Override
     public void incrNextSenderMsgSeqNum() {
         nextOut++;
-        write(nextOut - 1, content);
+        write(content == null ? null : new SessionWrite.Content(epoch, nextOut - 1, content));
         content = null;
     }
 
@@ -185,16 +185,22 @@ final class SessionStore implements MessageStore {
         // There is no other writer while this gateway owns the session.
     }
 
-    private void write(final int sequence, final String message) {
-        last = new SessionWrite(
-                watch,
-                new SessionState(
-                        sessionId, term, epoch, nextOut, requests.known(), requests.toString(), position, newNotes),
-                sequence,
-                message,
-                new AtomicBoolean());
+    /** {@code message} is null if only the state is to be stored. */
+    private void write(final SessionWrite.Content message) {
+        if (last == null || last.isSealed()) {
+            last = new SessionWrite(watch, this::takeState);
+        }
+        if (message != null) {
+            last.add(message);
+        }
+        onChanged.accept(last);
+    }
+
+    private SessionState takeState() {
+        final SessionState state = new SessionState(
+                sessionId, term, epoch, nextOut, requests.known(), requests.toString(), position, newNotes);
         newNotes = Map.of();
         isChanged = false;
-        writer.accept(last);
+        return state;
     }
 }

@@ -6,11 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.NanoClock;
@@ -23,17 +21,11 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionWriter implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionWriter.class);
-    private static final int CAPACITY = 100_000;
-    private static final int MAX_BATCH = 1_000;
+    private static final int MAX_WAITING_ROWS = 100_000;
+    private static final int FULL_BATCH_ROWS = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_PAUSE_MS = 100;
     private static final long MAX_PAUSE_MS = 500;
-
-    /**
-     * Maximum delay for collecting a batch. Commits dominate the cost, so if writes arrived during a commit, the next
-     * one waits for as long as that commit took, up to this limit.
-     */
-    private static final long MAX_BATCH_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** The interval at which an idle writer checks for shutdown. */
     private static final long IDLE_MS = 100;
@@ -44,14 +36,15 @@ final class SessionWriter implements AutoCloseable {
     /** For how long a commit counts as evidence that PostgreSQL is available. */
     private static final long RECENT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final BlockingQueue<SessionWrite> queue = new ArrayBlockingQueue<>(CAPACITY);
+    private final BlockingQueue<List<SessionWrite>> queue = new LinkedBlockingQueue<>();
     private final SessionDatabase database;
     private final BooleanSupplier isVersionServed;
     private final NanoClock clock;
     private final Runnable cleaning;
-    private final AtomicLong added = new AtomicLong();
     private final Thread thread;
-    /** The number of writes stored or abandoned; -1 until the migration has run. Updated only by the writer thread. */
+    /** The number of rows that have been queued. */
+    private long added;
+    /** The number of rows stored or abandoned; -1 until the migration has run. Updated only by the writer thread. */
     private long settled = -1;
 
     private volatile boolean isClosing;
@@ -77,7 +70,7 @@ final class SessionWriter implements AutoCloseable {
 
     /** Waits until the tables exist and all earlier writes are stored or abandoned. Returns false on timeout. */
     synchronized boolean awaitSettled(final long atMostMs) throws InterruptedException {
-        final long until = added.get();
+        final long until = added;
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(atMostMs);
         while (settled < until && System.nanoTime() - deadlineNs < 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadlineNs - System.nanoTime());
@@ -94,13 +87,28 @@ final class SessionWriter implements AutoCloseable {
         return clock.nanoTime() - committedNs < RECENT_NS;
     }
 
-    /** Queues a write. Its connection is notified of the result. */
-    void add(final SessionWrite write) {
-        added.incrementAndGet();
-        if (!queue.offer(write)) {
-            added.decrementAndGet();
-            write.watch().onStoreLost();
+    /** Queues sealed writes for the same transaction. Their connections are notified of the result. */
+    void add(final List<SessionWrite> writes) {
+        if (!offer(writes)) {
+            writes.forEach(write -> write.watch().onStoreLost());
         }
+    }
+
+    private synchronized boolean offer(final List<SessionWrite> writes) {
+        final int rows = rowsOf(writes);
+        if (added - settled + rows > MAX_WAITING_ROWS) {
+            return false;
+        }
+        added += rows;
+        return queue.add(writes);
+    }
+
+    private static int rowsOf(final List<SessionWrite> writes) {
+        int rows = 0;
+        for (final SessionWrite write : writes) {
+            rows += write.rows();
+        }
+        return rows;
     }
 
     /** Flushes the queued writes, waiting for a bounded time. */
@@ -120,30 +128,30 @@ final class SessionWriter implements AutoCloseable {
             while (settled < 0 && !isClosing) {
                 migrate();
             }
-            final List<SessionWrite> batch = new ArrayList<>(MAX_BATCH);
-            long batchDelayNs = 0;
             while (!isClosing || !queue.isEmpty()) {
-                final SessionWrite first = queue.poll(IDLE_MS, TimeUnit.MILLISECONDS);
+                final List<SessionWrite> first = queue.poll(IDLE_MS, TimeUnit.MILLISECONDS);
                 if (first != null) {
-                    LockSupport.parkNanos(batchDelayNs);
-                    batch.add(first);
-                    queue.drainTo(batch, MAX_BATCH - 1);
-                    final int count = batch.size();
-                    // After a lost write, drop the connection's later writes too. Storing them would hide the gap.
-                    batch.removeIf(write -> write.watch().isStoreLost());
-                    final long startNs = System.nanoTime();
-                    store(batch);
-                    settle(count);
-                    batch.clear();
-                    batchDelayNs = queue.isEmpty() ? 0 : Math.min(System.nanoTime() - startNs, MAX_BATCH_DELAY_NS);
-                } else {
-                    batchDelayNs = 0;
+                    storeWithQueued(first);
                 }
                 clean();
             }
         } catch (final InterruptedException ex) {
             LOGGER.info("event=fix_writer_stopped waiting={}", queue.size());
         }
+    }
+
+    private void storeWithQueued(final List<SessionWrite> first) throws InterruptedException {
+        final List<SessionWrite> batch = new ArrayList<>(first);
+        int rows = rowsOf(first);
+        while (rows < FULL_BATCH_ROWS && !queue.isEmpty()) {
+            final List<SessionWrite> next = queue.remove();
+            batch.addAll(next);
+            rows += rowsOf(next);
+        }
+        // After a lost write, drop the connection's later writes too. Storing them would hide the gap.
+        batch.removeIf(write -> write.watch().isStoreLost());
+        store(batch);
+        settle(rows);
     }
 
     private void migrate() throws InterruptedException {
@@ -179,7 +187,7 @@ final class SessionWriter implements AutoCloseable {
             }
         }
         final Map<StoreWatch, Boolean> watches = new LinkedHashMap<>();
-        batch.forEach(write -> watches.put(write.watch(), write.isStored().get()));
+        batch.forEach(write -> watches.put(write.watch(), write.isStored()));
         watches.forEach((watch, isStored) -> {
             if (isStored) {
                 watch.onStored();

@@ -115,12 +115,8 @@ public final class Sessions implements AutoCloseable {
         return new OrderGate(store, writer::hasJustCommitted, clock, pausedNs);
     }
 
-    void write(final SessionWrite write) {
-        if (write.watch().key().purpose().isPersistent()) {
-            writer.add(write);
-        } else {
-            write.isStored().set(true);
-        }
+    void write(final List<SessionWrite> writes) {
+        writer.add(writes);
     }
 
     @Override

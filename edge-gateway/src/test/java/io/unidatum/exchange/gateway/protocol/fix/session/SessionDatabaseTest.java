@@ -9,6 +9,8 @@ import io.unidatum.exchange.testing.Slow;
 import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import quickfix.Message;
@@ -101,6 +103,38 @@ class SessionDatabaseTest {
 
             assertThat(logOn(sessions, 7, "A")).isEqualTo(Origin.RESUMED);
         }
+    }
+
+    @Test
+    void shouldStoreRepeatedWritesOnceAndThoseOfAnEarlierTermNever() throws SQLException {
+        try (SessionDatabase database = new SessionDatabase(postgres.connections(name))) {
+            database.migrate();
+            postgres.execute(name, """
+                    INSERT INTO fix.session (service, account_id, comp_id, journal_position, term)
+                    VALUES ('orders', 7, 'OWN', 1, 1), ('orders', 7, 'MOVED', 1, 2)""");
+            final SessionWrite plain = write(1, 1, Map.of());
+            final SessionWrite noted = write(1, 2, Map.of("order 5", "b"));
+            final SessionWrite stale = write(2, 1, Map.of("order 6", "c"));
+
+            database.write(List.of(plain));
+            database.write(List.of(plain, stale, noted));
+
+            assertThat(List.of(plain, noted, stale)).map(SessionWrite::isStored).containsExactly(true, true, false);
+            assertThat(postgres.query(name, "SELECT concat(session_id, ':', sequence) FROM fix.message"))
+                    .containsExactlyInAnyOrder("1:1", "1:2");
+            assertThat(postgres.query(name, "SELECT concat(comp_id, ':', next_out) FROM fix.session"))
+                    .containsExactlyInAnyOrder("OWN:3", "MOVED:1");
+            assertThat(postgres.query(name, "SELECT value FROM fix.note")).containsExactly("b");
+        }
+    }
+
+    /** Returns a write of one message in term 1. */
+    private static SessionWrite write(final long sessionId, final int sequence, final Map<String, String> notes) {
+        final SessionWrite write =
+                new SessionWrite(null, () -> new SessionState(sessionId, 1, 1, sequence + 1, 1, "", 1, notes));
+        write.add(new SessionWrite.Content(1, sequence, "x"));
+        write.seal();
+        return write;
     }
 
     /** Logs an account of firm 7 on. */
