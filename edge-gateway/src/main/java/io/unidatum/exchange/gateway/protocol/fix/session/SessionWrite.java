@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /**
  * Outbound messages of one session, which are stored atomically with the session's state. The event loop adds messages
- * until it seals the write and passes it to the writer. Only {@link #isStored} changes after that.
+ * until it seals the write and passes it to the writer. It then reads only {@link #isStored}.
  */
 final class SessionWrite {
     private final List<Content> messages = new ArrayList<>();
@@ -60,7 +60,9 @@ final class SessionWrite {
         return 1 + messages.size();
     }
 
+    /** Also drops the messages, because an idle session keeps its last write. */
     void markStored() {
+        messages.clear();
         isStored = true;
     }
 

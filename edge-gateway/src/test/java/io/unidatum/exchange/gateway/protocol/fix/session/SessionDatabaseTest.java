@@ -116,10 +116,11 @@ class SessionDatabaseTest {
             final SessionWrite noted = write(1, 2, Map.of("order 5", "b"));
             final SessionWrite stale = write(2, 1, Map.of("order 6", "c"));
 
-            database.write(List.of(plain));
+            database.write(List.of(write(1, 1, Map.of())));
             database.write(List.of(plain, stale, noted));
 
             assertThat(List.of(plain, noted, stale)).map(SessionWrite::isStored).containsExactly(true, true, false);
+            assertThat(plain.messages()).isEmpty();
             assertThat(postgres.query(name, "SELECT concat(session_id, ':', sequence) FROM fix.message"))
                     .containsExactlyInAnyOrder("1:1", "1:2");
             assertThat(postgres.query(name, "SELECT concat(comp_id, ':', next_out) FROM fix.session"))
