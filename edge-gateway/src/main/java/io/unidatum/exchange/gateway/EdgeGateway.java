@@ -17,8 +17,10 @@ import io.unidatum.exchange.gateway.core.market.HubInbox;
 import io.unidatum.exchange.gateway.core.market.JournalFeed;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
 import io.unidatum.exchange.gateway.core.market.Markets;
+import io.unidatum.exchange.gateway.core.market.PooledSnapshots;
 import io.unidatum.exchange.gateway.core.orders.EarlierPayments;
 import io.unidatum.exchange.gateway.core.orders.RoundTrips;
+import io.unidatum.exchange.gateway.core.share.LargeAnswers;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealthMetrics;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
@@ -140,6 +142,11 @@ public final class EdgeGateway implements AutoCloseable {
         return views.readModel();
     }
 
+    /** Exposed for tests that use up a firm's threads. */
+    public LargeAnswers answers() {
+        return views.answers();
+    }
+
     /** Exposed for tests that stall the REST port's event loop. */
     public Context restLoop() {
         return rest.loop();
@@ -192,7 +199,8 @@ public final class EdgeGateway implements AutoCloseable {
                 trading.entry(),
                 trading.commands(),
                 new EarlierPayments(views.readModel(), views.history(), ctx.limits.readWait),
-                trading.rateLimit());
+                trading.rateLimit(),
+                views.answers());
         final LedgerClient ledger = new LedgerClient(vertx, ctx.neighbours.ledgerStatusUrls, LEDGER_TIMEOUT);
         final KnownNetworks networks = KnownNetworks.follow(vertx, ledger);
         startWebSocket(vertx, core, views, trading, networks);
@@ -354,7 +362,10 @@ public final class EdgeGateway implements AutoCloseable {
                 readModel::execute,
                 new HubInbox(messages -> hub.onMessages(messages), this::onMarketLoop),
                 System::nanoTime);
-        hub = new MarketHub(feed, () -> !readModel.hasCaughtUp() || readModel.lateness() != null);
+        hub = new MarketHub(
+                feed,
+                new PooledSnapshots(views.answers(), this::onMarketLoop),
+                () -> !readModel.hasCaughtUp() || readModel.lateness() != null);
         views.view().books().listener(feed);
         views.feed().marketData(feed);
         return feed;

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.core.auth.ApiKeyDirectory;
 import io.unidatum.exchange.gateway.core.history.History;
 import io.unidatum.exchange.gateway.core.history.OrderBackfiller;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
+import io.unidatum.exchange.gateway.core.share.LargeAnswers;
 import io.unidatum.exchange.gateway.core.view.ConnectionDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
@@ -32,6 +33,7 @@ record Views(
         ConnectionDirectory connections,
 
         History history,
+        LargeAnswers answers,
         OrderFinder orders,
         ViewListener feed) {
     private static final long JOURNAL_END_NS = TimeUnit.SECONDS.toNanos(5);
@@ -62,7 +64,12 @@ record Views(
                 },
                 () -> client.journalEnd(JOURNAL_END_NS),
                 ctx.key.publicKeyHex());
-        final ReadModel readModel = new ReadModel(agent, apiKeys::firmOf);
+        final LargeAnswers answers = parts.keep(new LargeAnswers(apiKeys::firmOf));
+        answers.paceWhile(agent::isTrading);
+        if (history != null) {
+            history.paceWhile(agent::isTrading);
+        }
+        final ReadModel readModel = new ReadModel(agent, apiKeys::firmOf, answers);
         instruments.completeWhen(readModel::hasCaughtUp);
         apiKeys.completeWhen(readModel::hasCurrentKeys);
         connections.completeWhen(readModel::hasCaughtUp);
@@ -75,6 +82,7 @@ record Views(
                 apiKeys,
                 connections,
                 history,
+                answers,
                 new OrderFinder(readModel, history, ctx.limits.readWait),
                 feed);
     }

@@ -111,6 +111,15 @@ public final class Json {
         }
     }
 
+    /** Serialises a tree as UTF-8. */
+    public static byte[] bytes(final JsonNode node) {
+        try {
+            return TRUSTED.writeValueAsBytes(node);
+        } catch (final JsonProcessingException ex) {
+            throw new IllegalStateException("cannot serialise the JSON tree", ex);
+        }
+    }
+
     private static ApiException malformed(final String detail) {
         return ApiError.badRequest("MALFORMED_JSON", "the body cannot be read: " + detail);
     }

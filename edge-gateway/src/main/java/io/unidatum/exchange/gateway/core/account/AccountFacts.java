@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +68,22 @@ public final class AccountFacts {
             final Duration wait,
             final Function<AccountFacts, T> query) {
         return readModel.query(account, minSequence, wait, view -> query.apply(new AccountFacts(view, account)));
+    }
+
+    /** As {@link #query}, for a query that may be long; see {@link ReadModel#queryList}. */
+    public static <T> CompletableFuture<T> queryList(
+            final ReadModel readModel,
+            final long account,
+            final long minSequence,
+            final Duration wait,
+            final Predicate<AccountFacts> isLong,
+            final Function<AccountFacts, T> query) {
+        return readModel.queryList(
+                account,
+                minSequence,
+                wait,
+                view -> isLong.test(new AccountFacts(view, account)),
+                view -> query.apply(new AccountFacts(view, account)));
     }
 
     /** Whether the account exists. Other queries about an unknown account fail with UNKNOWN_ACCOUNT. */

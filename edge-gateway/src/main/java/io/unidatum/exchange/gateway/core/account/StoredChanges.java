@@ -61,7 +61,7 @@ public final class StoredChanges {
             final Set<Long> accounts, final Cursor cursor, final long until, final Duration wait) {
         // A drop copy may cover several firms. It uses the share of the same one each time.
         final long account = accounts.stream().min(Long::compare).orElse(History.GATEWAY);
-        return history.query(
+        return history.lookUp(
                 account, new History.Need(until, wait), connection -> read(connection, accounts, cursor, until));
     }
 

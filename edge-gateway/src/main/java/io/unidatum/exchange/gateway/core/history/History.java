@@ -5,13 +5,13 @@ import io.unidatum.exchange.client.view.OrderBackfill;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
-import io.unidatum.exchange.gateway.core.share.QueueSlots;
+import io.unidatum.exchange.gateway.core.share.FairPool;
+import io.unidatum.exchange.gateway.core.share.Lane;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.Span;
-import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.postgres.LedgerProgress;
 import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.PoolBuilder;
@@ -22,8 +22,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
@@ -33,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs historical queries against PostgreSQL on a small thread pool.
+ * Runs historical queries against PostgreSQL on a few threads, which the firms share fairly.
  *
  * <p>Each query names a journal sequence that the ledger must have stored. It waits a bounded time for that, unless its
  * result is already final, and fails with HISTORY_UNAVAILABLE rather than return stale data. The gateway can start
@@ -42,9 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class History implements AutoCloseable {
     /** Stands for the account in the gateway's own queries, which have a share of the queue as a firm does. */
     public static final long GATEWAY = -1;
-
-    /** Stands for the account in queries of public data, which share the queue as one firm. */
-    private static final long PUBLIC = 0;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
     private static final int THREADS = 3;
@@ -59,21 +54,19 @@ public final class History implements AutoCloseable {
     private static final String UNAVAILABLE = "HISTORY_UNAVAILABLE";
 
     private final HikariDataSource dataSource;
-    private final ThreadPoolExecutor executor;
-    private final QueueSlots slots;
+    private final FairPool threads;
     private final OrderRows orderRows;
     private volatile BooleanSupplier isHistoryLost = () -> false;
     private volatile long nextWarningNs = System.nanoTime();
     private volatile boolean isResponding;
 
-    /** {@code firmOf} maps an account to the master whose share of the waiting queries it uses. */
+    /** {@code firmOf} maps an account to the master whose share of the threads and of the queue it uses. */
     public History(
             final String url,
             final String user,
             final String password,
             final InstrumentDirectory instruments,
             final LongUnaryOperator firmOf) {
-        this.slots = new QueueSlots(MAX_WAITING, firmOf);
         this.orderRows = new OrderRows(instruments);
         final DataSource direct = GatewayPostgres.connectTo(url, user, password, GatewayPostgres.PROBED_NAME);
         final PoolBuilder pool = new PoolBuilder("gateway-history", direct, THREADS)
@@ -86,7 +79,8 @@ public final class History implements AutoCloseable {
             pool.maxLifetime(Duration.ofSeconds(30));
         }
         this.dataSource = pool.build();
-        this.executor = Daemons.pool("gateway-history", THREADS, MAX_WAITING);
+        this.threads = new FairPool(
+                "gateway-history", THREADS, MAX_WAITING, firmOf, "too many requests for old orders at once: try again");
     }
 
     /**
@@ -102,9 +96,14 @@ public final class History implements AutoCloseable {
         isHistoryLost = condition;
     }
 
+    /** See {@link FairPool#paceWhile}. */
+    public void paceWhile(final BooleanSupplier isTrading) {
+        threads.paceWhile(isTrading);
+    }
+
     /** Checks whether the database responds. Fails if no connection can be obtained. */
     public CompletableFuture<Boolean> probe() {
-        return run(GATEWAY, connection -> connection.isValid(1))
+        return run(new Reader(GATEWAY, Lane.LOOKUPS), connection -> connection.isValid(1))
                 .whenComplete((isValid, failure) -> isResponding = failure == null && isValid);
     }
 
@@ -115,7 +114,7 @@ public final class History implements AutoCloseable {
 
     /** An account's order; null if there is none. Fails with HISTORY_ARCHIVED if it may be in the archive. */
     public CompletableFuture<OrderRecord> order(final long account, final long orderId, final Need need) {
-        return query(account, need, connection -> {
+        return lookUp(account, need, connection -> {
             final Stored<List<OrderRecord>> found = Stored.read(
                     connection, account, same -> orderRows.byIds(same, List.of(orderId), owner -> owner == account));
             if (found.value().isEmpty()) {
@@ -131,7 +130,7 @@ public final class History implements AutoCloseable {
 
     /** Returns those of the given orders that belong to an account. */
     CompletableFuture<List<OrderRecord>> orders(final long account, final List<Long> orderIds, final Need need) {
-        return query(account, need, connection -> orderRows.byIds(connection, orderIds, owner -> owner == account));
+        return lookUp(account, need, connection -> orderRows.byIds(connection, orderIds, owner -> owner == account));
     }
 
     /**
@@ -146,7 +145,7 @@ public final class History implements AutoCloseable {
         // Wait for the ledger even if the page is already full, because an order that the tables still show as open may
         // have closed and belong on this page.
         return query(
-                filter.account(),
+                new Reader(filter.account(), filter.clientOrderId() == null ? Lane.READS : Lane.LOOKUPS),
                 need,
                 Stored.of(filter.account(), connection -> orderRows.closed(connection, filter, asOf)));
     }
@@ -156,7 +155,7 @@ public final class History implements AutoCloseable {
      * ledger does not reach the given sequence within a moment.
      */
     public CompletableFuture<List<Fill>> fills(final long account, final long orderId, final long sequence) {
-        return querySoon(account, sequence, connection -> {
+        return querySoon(new Reader(account, Lane.LOOKUPS), sequence, connection -> {
             final List<OrderRecord> found = orderRows.byIds(connection, List.of(orderId), owner -> true);
             return found.isEmpty() ? List.of() : found.get(0).fills();
         });
@@ -165,19 +164,20 @@ public final class History implements AutoCloseable {
     /** A market's last trades up to an instrument sequence, newest first. */
     public CompletableFuture<List<FeedMessage.Trade>> trades(
             final int instrumentId, final long lastSequence, final int limit, final Need need) {
-        return query(PUBLIC, need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
+        return query(
+                FairPool.PUBLIC, need, connection -> TradeRows.read(connection, instrumentId, lastSequence, limit));
     }
 
     /**
      * Returns the fills and timestamps that a state image omits for open orders, once the ledger has reached the image.
      */
     public CompletableFuture<List<OrderBackfill>> pasts(final List<Long> orderIds, final Need need) {
-        return query(GATEWAY, need, connection -> BackfillRows.read(connection, orderIds));
+        return query(new Reader(GATEWAY, Lane.GATEWAY), need, connection -> BackfillRows.read(connection, orderIds));
     }
 
     @Override
     public void close() {
-        executor.shutdownNow();
+        threads.close();
         dataSource.close();
     }
 
@@ -205,7 +205,7 @@ public final class History implements AutoCloseable {
         query.get().whenComplete((value, failure) -> {
             if (failure == null) {
                 result.complete(value);
-            } else if (!executor.isShutdown()) {
+            } else if (!threads.isClosed()) {
                 CompletableFuture.delayedExecutor(retryMs, TimeUnit.MILLISECONDS)
                         .execute(() -> attempt(query, Math.min(2 * retryMs, MAX_RETRY_MS), result));
             }
@@ -216,11 +216,20 @@ public final class History implements AutoCloseable {
      * Runs a query once the ledger has caught up, and asks it to commit what it is holding back. Fails with an
      * {@link ApiException} HISTORY_UNAVAILABLE on error or timeout.
      *
-     * @param account whose firm's share of the queue the query uses.
+     * @param account whose firm's share of the threads the query uses.
      */
     public <T> CompletableFuture<T> query(final long account, final Need need, final SqlQuery<T> query) {
+        return query(new Reader(account, Lane.READS), need, query);
+    }
+
+    /** Like {@link #query}, for what a command or a stream of events waits for. It passes the firm's other queries. */
+    public <T> CompletableFuture<T> lookUp(final long account, final Need need, final SqlQuery<T> query) {
+        return query(new Reader(account, Lane.LOOKUPS), need, query);
+    }
+
+    private <T> CompletableFuture<T> query(final Reader reader, final Need need, final SqlQuery<T> query) {
         return queryWhen(
-                account,
+                reader,
                 connection -> LedgerProgress.request(connection, need.sequence()) >= need.sequence(),
                 need.timeout(),
                 query);
@@ -233,7 +242,7 @@ public final class History implements AutoCloseable {
     <T> CompletableFuture<T> queryPatiently(final Need need, final SqlQuery<T> query) {
         final long hurryNs = System.nanoTime() + need.timeout().toNanos() / 2;
         return queryWhen(
-                PUBLIC,
+                new Reader(FairPool.PUBLIC, Lane.READS),
                 connection ->
                         LedgerProgress.request(connection, hasPassed(hurryNs) ? need.sequence() : 0) >= need.sequence(),
                 need.timeout(),
@@ -242,9 +251,13 @@ public final class History implements AutoCloseable {
 
     /** Like {@link #query}, but reads what is stored if the ledger does not catch up within a moment. */
     <T> CompletableFuture<T> querySoon(final long account, final long sequence, final SqlQuery<T> query) {
+        return querySoon(new Reader(account, Lane.READS), sequence, query);
+    }
+
+    private <T> CompletableFuture<T> querySoon(final Reader reader, final long sequence, final SqlQuery<T> query) {
         final long readNs = System.nanoTime() + BRIEF_WAIT.toNanos();
         return queryWhen(
-                account,
+                reader,
                 connection -> LedgerProgress.request(connection, sequence) >= sequence || hasPassed(readNs),
                 BRIEF_WAIT.plusSeconds(QUERY_TIMEOUT_SECONDS),
                 query);
@@ -255,7 +268,7 @@ public final class History implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> queryWhen(
-            final long account, final SqlQuery<Boolean> isWritten, final Duration timeout, final SqlQuery<T> query) {
+            final Reader reader, final SqlQuery<Boolean> isWritten, final Duration timeout, final SqlQuery<T> query) {
         if (isHistoryLost.getAsBoolean()) {
             return CompletableFuture.failedFuture(ApiError.historyLost());
         }
@@ -269,22 +282,25 @@ public final class History implements AutoCloseable {
         };
         final CompletableFuture<T> result = new CompletableFuture<>();
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        attempt(account, atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
+        attempt(reader, atOnce, onceWritten, deadlineNs, MIN_POLL_MS, result);
         return result;
     }
+
+    /** The queue in which a query waits for a thread. */
+    private record Reader(long account, Lane lane) {}
 
     /** Wraps a result, to distinguish a null result from a ledger that has not caught up. */
     private record Found<T>(T value) {}
 
     /** Polls until there is a result, releasing the connection between attempts. */
     private <T> void attempt(
-            final long account,
+            final Reader reader,
             final SqlQuery<Found<T>> now,
             final SqlQuery<Found<T>> later,
             final long deadlineNs,
             final long pollMs,
             final CompletableFuture<T> result) {
-        run(account, now).whenComplete((found, failure) -> {
+        run(reader, now).whenComplete((found, failure) -> {
             if (failure != null) {
                 warn(failure);
                 result.completeExceptionally(unavailable(failure));
@@ -296,7 +312,7 @@ public final class History implements AutoCloseable {
             } else {
                 final long nextPollMs = Math.min(2 * pollMs, MAX_POLL_MS);
                 CompletableFuture.delayedExecutor(pollMs, TimeUnit.MILLISECONDS)
-                        .execute(() -> attempt(account, later, later, deadlineNs, nextPollMs, result));
+                        .execute(() -> attempt(reader, later, later, deadlineNs, nextPollMs, result));
             }
         });
     }
@@ -307,36 +323,18 @@ public final class History implements AutoCloseable {
                 : ApiError.unavailable(UNAVAILABLE, "old orders cannot be read now: try again later");
     }
 
-    private <T> CompletableFuture<T> run(final long account, final SqlQuery<T> query) {
-        final Runnable release = slots.tryTake(account);
-        if (release == null) {
-            return CompletableFuture.failedFuture(overloaded());
-        }
-        final CompletableFuture<T> result = new CompletableFuture<>();
-        try {
-            executor.execute(() -> {
-                release.run();
-                try (Connection connection = dataSource.getConnection()) {
-                    result.complete(query.run(connection));
-                } catch (final SQLException | RuntimeException ex) {
-                    result.completeExceptionally(ex);
-                }
-            });
-        } catch (final RejectedExecutionException ex) {
-            release.run();
-            result.completeExceptionally(overloaded());
-        }
-        return result;
-    }
-
-    private static ApiException overloaded() {
-        return ApiError.unavailable("OVERLOADED", "too many requests for old orders at once: try again");
+    private <T> CompletableFuture<T> run(final Reader reader, final SqlQuery<T> query) {
+        return threads.submit(reader.account(), reader.lane(), () -> {
+            try (Connection connection = dataSource.getConnection()) {
+                return query.run(connection);
+            }
+        });
     }
 
     /** Logs the cause of a failure at a limited rate. Clients only receive a generic error. */
     private void warn(final Throwable failure) {
         final long nowNs = System.nanoTime();
-        if (!(failure instanceof ApiException) && !executor.isShutdown() && nowNs - nextWarningNs >= 0) {
+        if (!(failure instanceof ApiException) && !threads.isClosed() && nowNs - nextWarningNs >= 0) {
             nextWarningNs = nowNs + WARNING_INTERVAL_NS;
             // The pool's exception is generic; the actual reason is in its cause.
             final String reason = failure + (failure.getCause() == null ? "" : ": " + failure.getCause());

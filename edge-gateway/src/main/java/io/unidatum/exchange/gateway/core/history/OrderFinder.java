@@ -245,7 +245,7 @@ public final class OrderFinder {
      * @return the page; fails if a lookup by client order id finds nothing while the history is unavailable.
      */
     public CompletableFuture<Page> orders(final OrderFilter filter, final long minSequence) {
-        return readModel.orders(filter, minSequence, wait).thenCompose(known -> {
+        return readModel.listOrders(filter, minSequence, wait).thenCompose(known -> {
             if (known.isComplete()) {
                 return CompletableFuture.completedFuture(
                         new Page(known.orders(), readModel.warning(), known.sequence()));

@@ -1,6 +1,8 @@
 package io.unidatum.exchange.gateway.core.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A subscription to one channel of one market. */
 class ChannelSubscription extends Subscription {
@@ -8,6 +10,8 @@ class ChannelSubscription extends Subscription {
     private final LiveMarket market;
     private final int depth;
     private final JsonNode id;
+    private boolean isBuilding;
+    private volatile boolean isEnded;
 
     ChannelSubscription(
             final MarketListener listener,
@@ -52,6 +56,65 @@ class ChannelSubscription extends Subscription {
 
     @Override
     public void end() {
+        isEnded = true;
         market.remove(this);
+    }
+
+    @Override
+    void sendMissed() {
+        if (market.snapshotSize(this) > SnapshotBuilder.MAX_SMALL) {
+            build(this::snapshotAndHold, this::beginWithHeld);
+        } else {
+            super.sendMissed();
+        }
+    }
+
+    /**
+     * Has a message encoded off the event loop, and then catches up again. Does nothing while another one is.
+     *
+     * @param copy returns the message when its turn has come, or null if it is not needed then.
+     */
+    final void build(final Supplier<MarketMessage> copy, final Consumer<MarketMessage> send) {
+        if (!isBuilding) {
+            isBuilding = true;
+            market.snapshots().build(new Job(copy, send));
+        }
+    }
+
+    private final class Job implements SnapshotBuilder.Job {
+        private final Supplier<MarketMessage> copy;
+        private final Consumer<MarketMessage> send;
+
+        private Job(final Supplier<MarketMessage> copy, final Consumer<MarketMessage> send) {
+            this.copy = copy;
+            this.send = send;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return isEnded;
+        }
+
+        @Override
+        public MarketMessage copy() {
+            return isEnded ? null : copy.get();
+        }
+
+        @Override
+        public void encode(final MarketMessage message) {
+            listener().encode(message);
+        }
+
+        @Override
+        public void send(final MarketMessage message) {
+            isBuilding = false;
+            if (isEnded) {
+                return;
+            }
+            if (message != null) {
+                send.accept(message);
+            }
+            catchUp();
+        }
     }
 }

@@ -128,25 +128,43 @@ final class CompleteFeed implements BacklogBudget.Holder {
             }
             member.nextUpdate = updateAfterSnapshot;
             member.pagesLeft = snapshot.pageCount();
+            member.pageInProgress = null;
         }
         final MarketListener listener = member.listener();
-        while (member.pagesLeft > 0 && listener.isWritable()) {
-            listener.send(page(snapshot.pageCount() - member.pagesLeft--));
-            if (member.pagesLeft == 0) {
-                member.onSnapshotSent();
-            }
+        if (member.pagesLeft > 0 && snapshot.isLarge()) {
+            member.build(() -> nextPage(member), page -> sendPage(member, page));
+        } else if (member.pagesLeft > 0) {
+            sendPage(member, nextPage(member));
         }
         while (member.pagesLeft == 0 && member.nextUpdate < firstUpdate + updates.size() && listener.isWritable()) {
             listener.send(updates.get((int) (member.nextUpdate++ - firstUpdate)).message());
         }
     }
 
+    /** Returns the page that a subscriber needs next, or null if it needs none or has no room. */
+    private MarketMessage nextPage(final CompleteSubscription member) {
+        final boolean isDue = member.pagesLeft > 0 && member.listener().isWritable();
+        member.pageInProgress = isDue ? page(snapshot.pageCount() - member.pagesLeft) : null;
+        return member.pageInProgress;
+    }
+
+    private void sendPage(final CompleteSubscription member, final MarketMessage page) {
+        final boolean isCurrent = page != null && page == member.pageInProgress && member.pagesLeft > 0;
+        member.pageInProgress = null;
+        if (isCurrent) {
+            member.listener().send(page);
+            if (--member.pagesLeft == 0) {
+                member.onSnapshotSent();
+            }
+        }
+    }
+
     private MarketMessage page(final int number) {
         if (number >= SHARED_PAGES) {
-            return snapshot.page(number).toMessage(market);
+            return snapshot.message(market, number);
         }
         if (sharedPages[number] == null) {
-            sharedPages[number] = snapshot.page(number).toMessage(market);
+            sharedPages[number] = snapshot.message(market, number);
         }
         return sharedPages[number];
     }

@@ -13,6 +13,9 @@ final class CompleteSubscription extends ChannelSubscription {
     /** The number of the snapshot's pages that have yet to be sent. */
     int pagesLeft;
 
+    /** The page that is being encoded for it; null once another snapshot has been started. */
+    MarketMessage pageInProgress;
+
     CompleteSubscription(final MarketListener listener, final LiveMarket market, final JsonNode id) {
         super(listener, Channel.LEVEL3_COMPLETE, market, 0, id);
     }

@@ -1,7 +1,6 @@
 package io.unidatum.exchange.gateway.core.market;
 
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /** The subscribers to one depth of a book, and the levels last sent to them. They share each update message. */
@@ -50,18 +49,26 @@ final class DepthSubscribers {
         if (!members.isEmpty()) {
             final MarketMessage update = new MarketMessage(
                     () -> MarketJson.bookUpdate(
-                            market, bidChanges, askChanges, before, BookChecksum.of(newBids, newAsks)),
+                            BookLevels.of(market, bidChanges, askChanges), before, BookChecksum.of(newBids, newAsks)),
                     () -> MarketSbe.levels(
-                            market, before, BookEntry.of(bidChanges, askChanges), BookEntry.of(newBids, newAsks)));
+                            market,
+                            BookLevels.of(market, newBids, newAsks),
+                            before,
+                            BookEntry.of(bidChanges, askChanges)));
             members.forEach(member -> member.offer(update));
         }
         followers.forEach(follower -> follower.onBook(bidSide, askSide, sequence));
     }
 
     MarketMessage snapshot(final LiveMarket market) {
-        return new MarketMessage(() -> MarketJson.bookSnapshot(market, bids, asks, sequence), () -> {
-            final List<BookEntry> levels = BookEntry.of(bids, asks);
-            return MarketSbe.levels(market, BookChange.SNAPSHOT, levels, levels);
-        });
+        final BookLevels book = BookLevels.of(market, bids, asks);
+        return new MarketMessage(
+                () -> MarketJson.bookSnapshot(book),
+                () -> MarketSbe.levels(market, book, BookChange.SNAPSHOT, BookEntry.of(book.bids(), book.asks())));
+    }
+
+    /** The number of levels in a snapshot. */
+    int size() {
+        return bids.prices().length + asks.prices().length;
     }
 }

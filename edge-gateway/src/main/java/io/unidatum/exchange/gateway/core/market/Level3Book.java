@@ -4,6 +4,7 @@ import io.unidatum.exchange.protocol.EntryChecksum;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -105,9 +106,14 @@ final class Level3Book {
     /** Returns a snapshot, or null if the book has not been received yet. */
     MarketMessage snapshot() {
         if (snapshot == null && isKnown) {
-            snapshot = message(BookChange.SNAPSHOT, orders.values());
+            snapshot = message(BookChange.SNAPSHOT, List.copyOf(orders.values()));
         }
         return snapshot;
+    }
+
+    /** The number of orders in a snapshot. */
+    int size() {
+        return orders.size();
     }
 
     private void noteChange(final BookEntry order, final boolean isNew) {

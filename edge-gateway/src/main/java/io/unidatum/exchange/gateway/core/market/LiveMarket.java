@@ -27,6 +27,7 @@ public final class LiveMarket {
     private final int instrumentId;
     private final Level3Book orders;
     private final CompleteFeed completeFeed;
+    private final SnapshotBuilder snapshots;
     private final BooleanSupplier isPublisherSilent;
     private String symbol = "";
     private FeedMessage.Ticker ticker;
@@ -40,8 +41,10 @@ public final class LiveMarket {
             final int instrumentId,
             final OrderSource source,
             final BacklogBudget budget,
+            final SnapshotBuilder snapshots,
             final BooleanSupplier isPublisherSilent) {
         this.instrumentId = instrumentId;
+        this.snapshots = snapshots;
         this.isPublisherSilent = isPublisherSilent;
         this.orders = new Level3Book(this, source);
         this.completeFeed = new CompleteFeed(this, source, budget);
@@ -61,6 +64,10 @@ public final class LiveMarket {
         return completeFeed;
     }
 
+    SnapshotBuilder snapshots() {
+        return snapshots;
+    }
+
     TradeTape trades() {
         return trades;
     }
@@ -77,6 +84,11 @@ public final class LiveMarket {
     /** Returns the live book. */
     public MarketBook book() {
         return book;
+    }
+
+    /** Copies the best levels of each side. */
+    public BookLevels top(final int depth) {
+        return BookLevels.of(this, book.bids().top(depth), book.asks().top(depth));
     }
 
     /** Whether the book and the trades may be served. */
@@ -271,6 +283,15 @@ public final class LiveMarket {
                         () -> MarketJson.trades(this, latestTrades(MarketHub.SNAPSHOT_TRADES), true),
                         () -> MarketSbe.trades(this, latestTrades(MarketHub.SNAPSHOT_TRADES), true, NOTHING));
             default -> tickerMessage(true);
+        };
+    }
+
+    /** The number of levels or orders in a subscription's snapshot. */
+    int snapshotSize(final ChannelSubscription subscription) {
+        return switch (subscription.channel()) {
+            case ORDERBOOK -> subscribersByDepth.get(subscription.depth()).size();
+            case LEVEL3 -> orders.size();
+            default -> 0;
         };
     }
 

@@ -34,6 +34,7 @@ public final class MarketHub {
     private final List<FeedListener> listeners = new ArrayList<>();
     private final BacklogBudget backlogs = new BacklogBudget();
     private final OrderSource orders;
+    private final SnapshotBuilder snapshots;
     private final BooleanSupplier isJournalLate;
     private volatile Status status = new Status(0, 0, 0);
     private long journalSequence;
@@ -54,7 +55,8 @@ public final class MarketHub {
     }
 
     /** {@code isJournalLate} tells any thread whether the read model is, or may be, behind the cluster. */
-    public MarketHub(final OrderSource orders, final BooleanSupplier isJournalLate) {
+    public MarketHub(final OrderSource orders, final SnapshotBuilder snapshots, final BooleanSupplier isJournalLate) {
+        this.snapshots = snapshots;
         this.orders = orders;
         this.isJournalLate = isJournalLate;
     }
@@ -168,7 +170,7 @@ public final class MarketHub {
     /** Returns a market, creating an empty one if necessary. */
     public LiveMarket market(final int instrumentId) {
         return markets.computeIfAbsent(
-                instrumentId, id -> new LiveMarket(id, orders, backlogs, () -> status.isStale()));
+                instrumentId, id -> new LiveMarket(id, orders, backlogs, snapshots, () -> status.isStale()));
     }
 
     /** Returns a market, or fails with MARKET_DATA_UNAVAILABLE if its book has not been received yet. */
@@ -186,16 +188,16 @@ public final class MarketHub {
     }
 
     /**
-     * Returns the instruments whose markets have the data that is needed. A new market is left out until its data
+     * Summarises the markets that have the data that is needed. A new market is left out until its data
      * arrives. Fails with MARKET_DATA_UNAVAILABLE if all lack the data, or if one lacks it because no publisher runs: a
      * client would take a market that stays missing for a delisted one.
      */
-    List<InstrumentInfo> having(final List<InstrumentInfo> instruments, final Predicate<LiveMarket> hasData) {
-        final List<InstrumentInfo> found = new ArrayList<>();
+    List<MarketSummary> having(final List<InstrumentInfo> instruments, final Predicate<LiveMarket> hasData) {
+        final List<MarketSummary> found = new ArrayList<>();
         for (final InstrumentInfo instrument : instruments) {
             final LiveMarket market = market(instrument);
             if (hasData.test(market)) {
-                found.add(instrument);
+                found.add(MarketSummary.of(instrument, market));
             } else if (market.isKnown() && status.isStale()) {
                 throw unavailable();
             }

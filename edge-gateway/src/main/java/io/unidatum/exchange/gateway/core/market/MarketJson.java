@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.Side;
@@ -14,40 +15,28 @@ import java.util.Locale;
 public final class MarketJson {
     private MarketJson() {}
 
-    static ObjectNode book(
-            final LiveMarket market,
-            final FeedMessage.Levels bids,
-            final FeedMessage.Levels asks,
-            final ObjectNode json) {
-        json.put("symbol", market.symbol());
-        json.set("bids", levels(bids));
-        json.set("asks", levels(asks));
-        json.put("status", InstrumentInfo.name(market.book().status()));
-        json.put("time", time(market.book().timeNs()));
+    static ObjectNode book(final BookLevels book, final ObjectNode json) {
+        json.put("symbol", book.symbol());
+        json.set("bids", LazyJson.of(BookLevels.rows(book.bids()), () -> levels(book.bids())));
+        json.set("asks", LazyJson.of(BookLevels.rows(book.asks()), () -> levels(book.asks())));
+        json.put("status", InstrumentInfo.name(book.status()));
+        json.put("time", time(book.timeNs()));
         return json;
     }
 
-    static String bookSnapshot(
-            final LiveMarket market,
-            final FeedMessage.Levels bids,
-            final FeedMessage.Levels asks,
-            final long sequence) {
-        final ObjectNode json =
-                message(Channel.ORDERBOOK, true).put("sequence", sequence).put("checksum", BookChecksum.of(bids, asks));
-        return Json.text(book(market, bids, asks, json));
+    static String bookSnapshot(final BookLevels book) {
+        final ObjectNode json = message(Channel.ORDERBOOK, true)
+                .put("sequence", book.sequence())
+                .put("checksum", BookChecksum.of(book.bids(), book.asks()));
+        return Json.text(book(book, json));
     }
 
-    static String bookUpdate(
-            final LiveMarket market,
-            final FeedMessage.Levels bids,
-            final FeedMessage.Levels asks,
-            final long previousSequence,
-            final long checksum) {
+    static String bookUpdate(final BookLevels changes, final long previousSequence, final long checksum) {
         final ObjectNode json = message(Channel.ORDERBOOK, false)
                 .put("previous_sequence", previousSequence)
-                .put("sequence", market.book().sequence())
+                .put("sequence", changes.sequence())
                 .put("checksum", checksum);
-        return Json.text(book(market, bids, asks, json));
+        return Json.text(book(changes, json));
     }
 
     static String level3(final LiveMarket market, final BookChange change) {
@@ -119,12 +108,16 @@ public final class MarketJson {
     }
 
     static String ticker(final LiveMarket market, final boolean snapshot) {
-        return Json.text(ticker(market, message(Channel.TICKER, snapshot)));
+        return Json.text(ticker(market.symbol(), market.ticker(), message(Channel.TICKER, snapshot)));
     }
 
-    static ObjectNode ticker(final LiveMarket market, final ObjectNode json) {
-        final FeedMessage.Ticker ticker = market.ticker();
-        json.put("symbol", market.symbol());
+    /** Renders a market's 24-hour ticker. */
+    public static ObjectNode ticker(final MarketSummary market) {
+        return ticker(market.best().symbol(), market.ticker(), Json.object());
+    }
+
+    private static ObjectNode ticker(final String symbol, final FeedMessage.Ticker ticker, final ObjectNode json) {
+        json.put("symbol", symbol);
         json.put("bid", price(ticker.bestBid()));
         json.put("bid_quantity", price(ticker.bestBidQuantity()));
         json.put("ask", price(ticker.bestAsk()));
@@ -144,17 +137,16 @@ public final class MarketJson {
         return json;
     }
 
-    static ObjectNode bestPrices(final LiveMarket market) {
-        final FeedMessage.Levels bid = market.book().bids().top(1);
-        final FeedMessage.Levels ask = market.book().asks().top(1);
+    static ObjectNode bestPrices(final MarketSummary market) {
+        final BookLevels best = market.best();
         return Json.object()
-                .put("symbol", market.symbol())
-                .put("bid", first(bid.prices()))
-                .put("bid_quantity", first(bid.quantities()))
-                .put("ask", first(ask.prices()))
-                .put("ask_quantity", first(ask.quantities()))
-                .put("sequence", market.book().sequence())
-                .put("time", time(market.book().timeNs()));
+                .put("symbol", best.symbol())
+                .put("bid", first(best.bids().prices()))
+                .put("bid_quantity", first(best.bids().quantities()))
+                .put("ask", first(best.asks().prices()))
+                .put("ask_quantity", first(best.asks().quantities()))
+                .put("sequence", best.sequence())
+                .put("time", time(best.timeNs()));
     }
 
     public static ObjectNode trade(final FeedMessage.Trade trade) {

@@ -8,6 +8,9 @@ public interface MarketListener {
     /** Sends a snapshot or an update, in the listener's encoding. */
     void send(MarketMessage message);
 
+    /** Builds the encoding that {@link #send} is going to need. May be called from any thread. */
+    void encode(MarketMessage message);
+
     /** Sends the confirmation of a subscription. */
     default void confirm(final MarketMessage confirmation) {
         send(confirmation);

@@ -5,16 +5,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A message shared by listeners. Each encoding is built lazily and cached, so the message must be sent before its
- * market changes again. Confined to the hub's event loop.
+ * A message shared by listeners. Each encoding is built lazily and cached, so the message must be encoded before its
+ * market changes again, on the hub's event loop. Only a snapshot of a book has its own copy of the data, and any thread
+ * may encode it.
  */
 public final class MarketMessage {
     private final Supplier<String> toJson;
     private final Supplier<byte[]> toSbe;
-    private String json;
-    private byte[] sbe;
-    private byte[] framedJson;
-    private byte[] framedSbe;
+    private volatile String json;
+    private volatile byte[] sbe;
+    private volatile byte[] framedJson;
+    private volatile byte[] framedSbe;
 
     MarketMessage(final Supplier<String> toJson, final Supplier<byte[]> toSbe) {
         this.toJson = toJson;

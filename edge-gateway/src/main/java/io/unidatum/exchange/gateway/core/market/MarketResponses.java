@@ -1,16 +1,18 @@
 package io.unidatum.exchange.gateway.core.market;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/** Builds the REST responses for market data. Confined to the hub's event loop. */
+/** Builds the REST responses for market data, with lazy large parts. Confined to the hub's event loop. */
 public final class MarketResponses {
     private final MarketHub hub;
 
@@ -21,9 +23,7 @@ public final class MarketResponses {
     /** Renders a book up to the given depth. */
     public ObjectNode book(final InstrumentInfo instrument, final int depth) {
         final LiveMarket market = hub.require(instrument);
-        final ObjectNode json = Json.object();
-        MarketJson.book(
-                market, market.book().bids().top(depth), market.book().asks().top(depth), json);
+        final ObjectNode json = MarketJson.book(market.top(depth), Json.object());
         json.put("sequence", market.book().sequence());
         return mark(json, false);
     }
@@ -32,33 +32,39 @@ public final class MarketResponses {
     public ObjectNode trades(final InstrumentInfo instrument, final int limit) {
         final LiveMarket market = hub.require(instrument);
         final ObjectNode json = Json.object().put("symbol", market.symbol());
-        final ArrayNode list = json.putArray("trades");
-        market.latestTrades(limit).forEach(trade -> list.insert(0, MarketJson.trade(trade)));
+        final List<FeedMessage.Trade> trades = new ArrayList<>(market.latestTrades(limit));
+        Collections.reverse(trades);
+        json.set("trades", LazyJson.array(trades, MarketJson::trade));
         json.put("sequence", market.book().sequence());
         return mark(json, false);
     }
 
     /** Renders the 24-hour ticker. */
     public ObjectNode ticker(final InstrumentInfo instrument) {
-        return mark(MarketJson.ticker(hub.require(instrument, LiveMarket::hasTicker), Json.object()), true);
+        return mark(MarketJson.ticker(summary(instrument)), true);
+    }
+
+    /** Copies a market's ticker and best prices. Fails with MARKET_DATA_UNAVAILABLE if it has no ticker. */
+    public MarketSummary summary(final InstrumentInfo instrument) {
+        return MarketSummary.of(instrument, hub.require(instrument, LiveMarket::hasTicker));
     }
 
     /** Renders the tickers of several markets, as far as they {@linkplain MarketHub#having have data}. */
-    public ArrayNode tickers(final List<InstrumentInfo> instruments) {
-        return known(
-                instruments, LiveMarket::hasTicker, market -> mark(MarketJson.ticker(market, Json.object()), true));
+    public JsonNode tickers(final List<InstrumentInfo> instruments) {
+        return each(hub.having(instruments, LiveMarket::hasTicker), MarketJson::ticker, true);
     }
 
     /** Renders the best bid and ask of several markets, as far as they {@linkplain MarketHub#having have data}. */
-    public ArrayNode bestPrices(final List<InstrumentInfo> instruments) {
-        return known(instruments, LiveMarket::isKnown, market -> mark(MarketJson.bestPrices(market), false));
+    public JsonNode bestPrices(final List<InstrumentInfo> instruments) {
+        return each(hub.having(instruments, LiveMarket::isKnown), MarketJson::bestPrices, false);
     }
 
-    private ArrayNode known(
-            final List<InstrumentInfo> instruments,
-            final Predicate<LiveMarket> hasData,
-            final Function<LiveMarket, ObjectNode> toJson) {
-        return Json.array(hub.having(instruments, hasData), instrument -> toJson.apply(hub.market(instrument)));
+    private JsonNode each(
+            final List<MarketSummary> markets,
+            final Function<MarketSummary, ObjectNode> toJson,
+            final boolean isTicker) {
+        final boolean isStale = hub.isStale(isTicker);
+        return LazyJson.array(markets, isStale ? toJson.andThen(json -> json.put("stale", true)) : toJson);
     }
 
     /** Renders the indicative auction result. Price and volume are null outside an auction. */

@@ -51,15 +51,15 @@ public final class MarketSbe {
                 subscription.channel() == Channel.ORDERBOOK ? subscription.depth() : 0);
     }
 
-    /** Encodes a snapshot or update of levels. The checksum is computed over {@code all}. */
+    /** Encodes a snapshot or update of levels. The checksum is computed over {@code book}. */
     static byte[] levels(
             final LiveMarket market,
+            final BookLevels book,
             final long previousSequence,
-            final List<BookEntry> changed,
-            final List<BookEntry> all) {
+            final List<BookEntry> changed) {
+        final List<BookEntry> all = BookEntry.of(book.bids(), book.asks());
         final EntryChecksum checksum = new EntryChecksum();
         all.forEach(level -> checksum.change(level.side(), level.price(), 0, 0, level.quantity()));
-        final MarketBook book = market.book();
         return book(
                 market,
                 Channel.ORDERBOOK,

@@ -4,7 +4,6 @@ import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -15,15 +14,9 @@ public record Markets(MarketHub hub, Executor loop) {
         return CompletableFuture.supplyAsync(() -> query.apply(hub.require(instrument)), loop);
     }
 
-    /** Queries those of several markets that {@linkplain MarketHub#having have the data}. */
-    public <T> CompletableFuture<List<T>> queryAll(
-            final List<InstrumentInfo> instruments,
-            final Predicate<LiveMarket> hasData,
-            final BiFunction<InstrumentInfo, LiveMarket, T> query) {
-        return CompletableFuture.supplyAsync(
-                () -> hub.having(instruments, hasData).stream()
-                        .map(instrument -> query.apply(instrument, hub.market(instrument)))
-                        .toList(),
-                loop);
+    /** Summarises those of several markets that {@linkplain MarketHub#having have the data}. */
+    public CompletableFuture<List<MarketSummary>> summaries(
+            final List<InstrumentInfo> instruments, final Predicate<LiveMarket> hasData) {
+        return CompletableFuture.supplyAsync(() -> hub.having(instruments, hasData), loop);
     }
 }

@@ -60,7 +60,18 @@ public final class OrderSnapshot {
         return pages.length;
     }
 
-    OrderUpdate page(final int page) {
+    /** Whether it is to be encoded off the event loop. A snapshot that is not has a single page. */
+    boolean isLarge() {
+        return pages[0].length > FIELDS * SnapshotBuilder.MAX_SMALL;
+    }
+
+    /** Returns a page, of which nothing is built until it is encoded. */
+    MarketMessage message(final LiveMarket market, final int page) {
+        return new MarketMessage(
+                () -> MarketJson.orderEvents(market, page(page)), () -> MarketSbe.orderEvents(market, page(page)));
+    }
+
+    private OrderUpdate page(final int page) {
         final long[] values = pages[page];
         final List<OrderEvent> events = new ArrayList<>(values.length / FIELDS);
         for (int at = 0; at < values.length; at += FIELDS) {

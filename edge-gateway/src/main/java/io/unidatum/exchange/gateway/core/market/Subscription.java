@@ -1,5 +1,7 @@
 package io.unidatum.exchange.gateway.core.market;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -10,7 +12,13 @@ public abstract class Subscription {
     /** Maximum wait for the initial data before the client receives an error. */
     public static final long WAIT_MS = 5_000;
 
+    private static final int MAX_HELD = 1_000;
+
     private final MarketListener listener;
+
+    /** The updates since the snapshot that is being encoded; null if there is none, or if it has been given up. */
+    private List<MarketMessage> held;
+
     private boolean active;
     private boolean confirmed;
     private boolean behind;
@@ -37,6 +45,7 @@ public abstract class Subscription {
         listener.send(snapshot);
         active = true;
         behind = false;
+        held = null;
         onSnapshotSent();
     }
 
@@ -57,15 +66,39 @@ public abstract class Subscription {
     final void restart() {
         active = true;
         behind = true;
+        held = null;
         catchUp();
     }
 
     /** Sends an update, or marks the subscription as needing a snapshot. */
     public final void offer(final MarketMessage update) {
-        if (behind || !listener.isWritable()) {
+        if (held != null && held.size() < MAX_HELD) {
+            listener.encode(update);
+            held.add(update);
+        } else if (behind || !listener.isWritable()) {
             behind = true;
+            held = null;
         } else {
             listener.send(update);
+        }
+    }
+
+    /** Returns a snapshot for {@link #beginWithHeld} and holds the updates after it, or null if none can be sent. */
+    final MarketMessage snapshotAndHold() {
+        if (!behind || !listener.isWritable()) {
+            return null;
+        }
+        final MarketMessage snapshot = snapshot();
+        held = snapshot == null ? null : new ArrayList<>();
+        return snapshot;
+    }
+
+    /** Sends a snapshot and the updates after it, unless some of them are missing. */
+    final void beginWithHeld(final MarketMessage snapshot) {
+        final List<MarketMessage> updates = held;
+        if (updates != null) {
+            begin(snapshot);
+            updates.forEach(this::offer);
         }
     }
 

@@ -74,7 +74,7 @@ public record EarlierPayments(ReadModel readModel, History history, Duration rea
                 .thenCompose(
                         end -> readModel.query(account, end, readWait, view -> ReadModel.requireAccount(view, account)
                                 .fundsSequence()))
-                .thenCompose(sequence -> history.query(account, new History.Need(sequence, readWait), query))
+                .thenCompose(sequence -> history.lookUp(account, new History.Need(sequence, readWait), query))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         Failures.hasCode(failure, UNAVAILABLE)
                                 ? cannotLookUp("the ledger is behind or unavailable")

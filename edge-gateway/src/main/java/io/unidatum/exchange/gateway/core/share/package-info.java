@@ -1,5 +1,6 @@
 /**
- * Shares out the gateway's bounded queues, so that one client cannot get the requests of others refused. Start at
- * {@link io.unidatum.exchange.gateway.core.share.SlotReserve}.
+ * Shares out the gateway's bounded queues and its threads for reads, so that one client can neither delay the requests
+ * of others nor get them refused. Start at {@link io.unidatum.exchange.gateway.core.share.SlotReserve} for queues, and
+ * at {@link io.unidatum.exchange.gateway.core.share.FairPool} for threads.
  */
 package io.unidatum.exchange.gateway.core.share;

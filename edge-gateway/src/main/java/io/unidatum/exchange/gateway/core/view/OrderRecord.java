@@ -211,6 +211,11 @@ public record OrderRecord(
         return new OrderRecord(orderId, account, symbol, compactSymbol, spec, state, upTo(state, known), createdNs);
     }
 
+    /** The size of its JSON, as {@link io.unidatum.exchange.gateway.api.LazyJson} counts it. */
+    public int rows() {
+        return 1 + fills.size();
+    }
+
     public ObjectNode toJson() {
         return NativeOrderJson.of(this);
     }

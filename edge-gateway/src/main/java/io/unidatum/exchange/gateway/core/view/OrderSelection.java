@@ -18,7 +18,7 @@ final class OrderSelection {
     /** Returns the orders in the filter's sort order, with one extra order if there is a further page. */
     static List<OrderView> page(final ExchangeView view, final AccountView account, final OrderFilter filter) {
         final List<OrderView> found = new ArrayList<>();
-        if (filter.clientOrderId() != null && !filter.clientOrderId().isEmpty()) {
+        if (isByClientId(filter)) {
             view.orders(account.account(), filter.clientOrderId())
                     .filter(order -> matches(filter, order))
                     .forEach(found::add);
@@ -34,9 +34,35 @@ final class OrderSelection {
         return found.size() > filter.limit() ? found.subList(0, filter.limit() + 1) : found;
     }
 
+    /** Whether selecting and copying a page may take long; see {@link ReadModel#isLong}. */
+    static boolean isLong(final AccountView account, final OrderFilter filter) {
+        if (isByClientId(filter)) {
+            return false;
+        }
+        final int open = wantsOpen(filter) ? account.openOrders().size() : 0;
+        final int closed = filter.wantsClosed() ? account.closedOrders().size() : 0;
+        final int copied = Math.min(filter.limit(), open + closed);
+        return ReadModel.isLong(closed + (skipsOpenOrders(filter) ? open : copied), copied);
+    }
+
+    private static boolean skipsOpenOrders(final OrderFilter filter) {
+        return filter.instrumentId() != 0
+                || filter.clientOrderId() != null
+                || !filter.statuses().containsAll(OrderFilter.OPEN)
+                || !filter.span().equals(Span.newest(filter.limit()));
+    }
+
+    private static boolean isByClientId(final OrderFilter filter) {
+        return filter.clientOrderId() != null && !filter.clientOrderId().isEmpty();
+    }
+
+    private static boolean wantsOpen(final OrderFilter filter) {
+        return !Collections.disjoint(filter.statuses(), OrderFilter.OPEN);
+    }
+
     private static Stream<OrderView> open(
             final ExchangeView view, final AccountView account, final OrderFilter filter) {
-        if (Collections.disjoint(filter.statuses(), OrderFilter.OPEN)) {
+        if (!wantsOpen(filter)) {
             return Stream.empty();
         }
         final Span span = filter.span();

@@ -6,6 +6,7 @@ import io.unidatum.exchange.client.view.ExchangeView;
 import io.unidatum.exchange.client.view.OrderView;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
+import io.unidatum.exchange.gateway.core.share.LargeAnswers;
 import io.unidatum.exchange.gateway.core.share.QueueSlots;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.sbe.common.Side;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * Gives any thread asynchronous access to the exchange view.
@@ -29,13 +31,21 @@ public final class ReadModel {
     private static final String LATE = "this gateway is behind the journal: recent changes arrive late";
     private static final int MAX_QUERIES = 20_000;
 
+    /** Copying this many orders takes about as long as passing a query to another thread. */
+    private static final int MAX_SHORT_LIST = 256;
+
+    /** Visiting this many orders takes about as long as copying one. */
+    private static final int VISITS_PER_COPY = 16;
+
     private final ReadModelAgent agent;
+    private final LargeAnswers answers;
     private final QueueSlots slots;
     private final ActiveAccounts<Long> expected;
 
     /** {@code firmOf} maps an account to the master whose share of the pending queries it uses. */
-    public ReadModel(final ReadModelAgent agent, final LongUnaryOperator firmOf) {
+    public ReadModel(final ReadModelAgent agent, final LongUnaryOperator firmOf, final LargeAnswers answers) {
         this.agent = agent;
+        this.answers = answers;
         this.slots = new QueueSlots(MAX_QUERIES, firmOf);
         this.expected = new ActiveAccounts<>(promised -> promised <= agent.sequence());
     }
@@ -136,6 +146,32 @@ public final class ReadModel {
         return result;
     }
 
+    /**
+     * Runs a query as {@link #query} does, unless it would hold the read model's thread for long. It then waits for the
+     * firm's turn at {@link LargeAnswers}, and its future completes there. A command must never wait for such a query.
+     *
+     * @param isLong runs on the read model's thread; see {@link #isLong}.
+     */
+    public <T> CompletableFuture<T> queryList(
+            final long account,
+            final long minSequence,
+            final Duration wait,
+            final Predicate<ExchangeView> isLong,
+            final Function<ExchangeView, T> query) {
+        return query(
+                        account,
+                        minSequence,
+                        wait,
+                        view -> isLong.test(view) ? null : CompletableFuture.completedFuture(query.apply(view)))
+                .thenCompose(done ->
+                        done != null ? done : answers.inTurn(account, () -> query(account, minSequence, wait, query)));
+    }
+
+    /** Whether a query is long that visits this many orders, and copies that many. */
+    public static boolean isLong(final int visited, final int copied) {
+        return visited / VISITS_PER_COPY + copied > MAX_SHORT_LIST;
+    }
+
     /** An account's order, waiting for a sequence as {@link #query} does; null if the view does not have it. */
     public CompletableFuture<OrderRecord> order(
             final long account, final long orderId, final long minSequence, final Duration wait) {
@@ -155,7 +191,7 @@ public final class ReadModel {
     /** Returns all open orders that match a filter, for protocols without paging. Fails if they exceed its limit. */
     public CompletableFuture<List<OrderRecord>> allOpen(
             final OrderFilter filter, final long minSequence, final Duration wait) {
-        return orders(filter, minSequence, wait).thenApply(page -> {
+        return listOrders(filter, minSequence, wait).thenApply(page -> {
             if (page.orders().size() > filter.limit()) {
                 throw ApiError.unsupported("more than " + filter.limit()
                         + " orders are open: request one symbol at a time, or page through GET /api/v1/orders");
@@ -233,26 +269,37 @@ public final class ReadModel {
                 .toList());
     }
 
-    /** Returns an account's matching open and recently closed orders. */
+    /** Returns an account's matching open and recently closed orders, for the response to a command. */
     public CompletableFuture<Orders> orders(final OrderFilter filter, final long minSequence, final Duration wait) {
-        return query(filter.account(), minSequence, wait, view -> {
-            final AccountView account = requireAccount(view, filter.account());
-            final List<OrderView> found = OrderSelection.page(view, account, filter);
-            admitList(found.size());
-            // The result is complete if all evicted ids are below the requested range, or below a full newest-first
-            // page.
-            final boolean isComplete = !filter.wantsClosed()
-                    || account.maxMissingOrderId() < Math.max(1, filter.span().fromId())
-                    || !filter.span().oldestFirst()
-                            && found.size() > filter.limit()
-                            && found.get(filter.limit() - 1).orderId() > account.maxMissingOrderId();
-            return new Orders(
-                    found.stream()
-                            .map(order -> record(view, order, filter.account()))
-                            .toList(),
-                    isComplete ? 0 : account.maxMissingSequence(),
-                    view.sequence());
-        });
+        return query(filter.account(), minSequence, wait, view -> select(view, filter));
+    }
+
+    /** As {@link #orders}, for a client that reads them; see {@link #queryList}. */
+    public CompletableFuture<Orders> listOrders(final OrderFilter filter, final long minSequence, final Duration wait) {
+        return queryList(
+                filter.account(),
+                minSequence,
+                wait,
+                view -> OrderSelection.isLong(requireAccount(view, filter.account()), filter),
+                view -> select(view, filter));
+    }
+
+    private Orders select(final ExchangeView view, final OrderFilter filter) {
+        final AccountView account = requireAccount(view, filter.account());
+        final List<OrderView> found = OrderSelection.page(view, account, filter);
+        admitList(found.size());
+        // The result is complete if all evicted ids are below the requested range, or below a full newest-first page.
+        final boolean isComplete = !filter.wantsClosed()
+                || account.maxMissingOrderId() < Math.max(1, filter.span().fromId())
+                || !filter.span().oldestFirst()
+                        && found.size() > filter.limit()
+                        && found.get(filter.limit() - 1).orderId() > account.maxMissingOrderId();
+        return new Orders(
+                found.stream()
+                        .map(order -> record(view, order, filter.account()))
+                        .toList(),
+                isComplete ? 0 : account.maxMissingSequence(),
+                view.sequence());
     }
 
     /**

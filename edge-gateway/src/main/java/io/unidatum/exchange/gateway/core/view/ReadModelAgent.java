@@ -50,6 +50,7 @@ public final class ReadModelAgent implements Agent {
     private static final int QUERIES_PER_STEP = 256;
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long COMPLETION_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TRADING_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int FEEDS = 2;
 
     private final StateFollower follower;
@@ -76,6 +77,7 @@ public final class ReadModelAgent implements Agent {
     private volatile boolean caughtUp;
     private volatile boolean isCutOff;
     private volatile long sequence;
+    private volatile long lastEventNs = System.nanoTime() - TRADING_NS;
     private volatile int encodingVersion;
     private volatile ReadModelStatus status = ReadModelStatus.none(0, 0, "looking for a state image");
 
@@ -155,6 +157,11 @@ public final class ReadModelAgent implements Agent {
         return historyLost;
     }
 
+    /** Whether events have arrived just now, from the orders of any gateway. Thread safe. */
+    public boolean isTrading() {
+        return System.nanoTime() - lastEventNs < TRADING_NS;
+    }
+
     long sequence() {
         return sequence;
     }
@@ -215,6 +222,9 @@ public final class ReadModelAgent implements Agent {
         final int work = follower.doWork();
         if (isLoaded) {
             encodingVersion = view.encodingVersion();
+        }
+        if (view.sequence() != before) {
+            lastEventNs = System.nanoTime();
         }
         // This overcounts events when a reload or a gap makes the sequence jump. The only effect is a pause until the
         // event loops have run their queued tasks.

@@ -106,7 +106,7 @@ final class BinaryQueries {
                     session,
                     request,
                     orderId == 0 && clientOrderId.isEmpty()
-                            ? atJournalEnd(account, BinaryQueries::openOrders)
+                            ? openOrders(account)
                             : atJournalEnd(account, state -> order(state, account, orderId, clientOrderId))
                                     .thenCompose(Function.identity()));
         }
@@ -137,6 +137,14 @@ final class BinaryQueries {
                 .filter(market -> !market.isDelisted())
                 .forEach(market -> frames.add(encoder.frame(), encoder.market(market)));
         return frames;
+    }
+
+    private CompletableFuture<Result> openOrders(final long account) {
+        final ReadModel readModel = core.readModel();
+        return readModel
+                .journalEnd()
+                .thenCompose(end -> PrivateEvents.State.queryList(
+                        readModel, account, end, core.readWait(), () -> true, BinaryQueries::openOrders));
     }
 
     private static Result openOrders(final PrivateEvents.State state) {

@@ -68,6 +68,11 @@ final class MarketDataSession implements MarketListener {
         write(message.sbe());
     }
 
+    @Override
+    public void encode(final MarketMessage message) {
+        message.sbe();
+    }
+
     void onRequest(final Request request) {
         final SubscriptionResult result = isClosed ? null : execute(request);
         if (result != null) {

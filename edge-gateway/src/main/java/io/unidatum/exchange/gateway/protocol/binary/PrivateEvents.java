@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -253,6 +254,26 @@ final class PrivateEvents implements AccountFeed.Recorder {
                 final Function<State, T> query) {
             return readModel.query(
                     account, minSequence, wait, view -> query.apply(new State(readModel, view, account)));
+        }
+
+        /** Runs a query that may add all open orders; see {@link ReadModel#queryList}. */
+        static <T> CompletableFuture<T> queryList(
+                final ReadModel readModel,
+                final long account,
+                final long minSequence,
+                final Duration wait,
+                final BooleanSupplier addsOpenOrders,
+                final Function<State, T> query) {
+            return readModel.queryList(
+                    account,
+                    minSequence,
+                    wait,
+                    view -> addsOpenOrders.getAsBoolean() && hasManyOrders(view.account(account)),
+                    view -> query.apply(new State(readModel, view, account)));
+        }
+
+        private static boolean hasManyOrders(final AccountView owner) {
+            return owner != null && ReadModel.isLong(0, owner.openOrders().size());
         }
 
         long sequence() {

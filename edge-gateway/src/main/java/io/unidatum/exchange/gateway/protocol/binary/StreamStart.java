@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -74,7 +75,9 @@ final class StreamStart {
     }
 
     private CompletableFuture<Void> continueAfter(final long known) {
-        return PrivateEvents.State.query(readModel, account, known, VIEW_WAIT, state -> continueAfter(known, state))
+        final BooleanSupplier needsSnapshot = () -> known == 0 || ledgerRounds > 0 || !events.canReplay(known);
+        return PrivateEvents.State.queryList(
+                        readModel, account, known, VIEW_WAIT, needsSnapshot, state -> continueAfter(known, state))
                 .thenCompose(Function.identity());
     }
 

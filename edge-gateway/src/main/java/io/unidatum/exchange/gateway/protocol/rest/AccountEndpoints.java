@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.account.Balance;
@@ -12,10 +13,12 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
+import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** REST endpoints for an account's balances, positions, fees and limits. Thread safe. */
 record AccountEndpoints(Core core, OrderService orders) {
@@ -24,11 +27,12 @@ record AccountEndpoints(Core core, OrderService orders) {
         return query(
                 request,
                 request.reader(),
-                (account, json) -> json.set("balances", Json.array(account.balances(), Balance::toJson)));
+                (account, json) -> json.set("balances", LazyJson.array(account.balances(), Balance::toJson)));
     }
 
     CompletableFuture<Reply> positions(final ApiRequest request) {
-        return query(request, request.reader(), (account, json) -> {
+        final Predicate<AccountFacts> isLong = account -> account.balances().size() > LazyJson.SMALL_ROWS;
+        return query(request, request.reader(), isLong, (account, json) -> {
             json.set("positions", account.positions());
             json.set("by_symbol", account.positionsBySymbol());
         });
@@ -63,7 +67,8 @@ record AccountEndpoints(Core core, OrderService orders) {
     }
 
     CompletableFuture<Reply> risk(final ApiRequest request) {
-        return query(request, request.reader(), (account, json) -> {
+        final Predicate<AccountFacts> isLong = account -> ReadModel.isLong(account.openOrderCount(), 0);
+        return query(request, request.reader(), isLong, (account, json) -> {
             json.put("open_orders", account.openOrderCount());
             final ArrayNode holds = json.putArray("holds");
             for (final Balance balance : account.balances()) {
@@ -118,7 +123,15 @@ record AccountEndpoints(Core core, OrderService orders) {
 
     private CompletableFuture<Reply> query(
             final ApiRequest request, final Caller caller, final BiConsumer<AccountFacts, ObjectNode> query) {
-        return core.account(caller.account(), request.minSequence(), account -> {
+        return query(request, caller, account -> false, query);
+    }
+
+    private CompletableFuture<Reply> query(
+            final ApiRequest request,
+            final Caller caller,
+            final Predicate<AccountFacts> isLong,
+            final BiConsumer<AccountFacts, ObjectNode> query) {
+        return core.accountList(caller.account(), request.minSequence(), isLong, account -> {
             final ObjectNode json = Json.ofAccount(caller.account());
             query.accept(account, json);
             json.put("sequence", account.sequence());

@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
@@ -48,13 +49,13 @@ final class CoinGeckoEndpoints {
     }
 
     private CompletableFuture<Reply> pairs(final ApiRequest request) {
-        return CompletableFuture.completedFuture(Reply.ok(Json.array(
+        return CompletableFuture.completedFuture(Reply.ok(LazyJson.array(
                 data.markets(),
                 market -> named(market).put("base", market.base()).put("target", market.quote()))));
     }
 
     private CompletableFuture<Reply> tickers(final ApiRequest request) {
-        return data.tickers().thenApply(tickers -> Reply.ok(Json.array(tickers, CoinGeckoEndpoints::ticker)));
+        return data.tickers(tickers -> Json.array(tickers, CoinGeckoEndpoints::ticker));
     }
 
     private static ObjectNode ticker(final ListingSiteData.Ticker ticker) {
@@ -81,15 +82,20 @@ final class CoinGeckoEndpoints {
         final List<String> types = types(request.query("type"));
         final long limit = request.number("limit", 0, 0, Long.MAX_VALUE);
         return candidates(market, request).thenApply(trades -> {
-            final ObjectNode json = Json.object();
-            types.forEach(json::putArray);
-            trades.stream()
+            final List<FeedMessage.Trade> wanted = trades.stream()
                     .filter(trade -> types.contains(ListingSiteData.type(trade)))
                     .limit(limit == 0 ? Long.MAX_VALUE : limit)
-                    .forEach(trade -> json.withArrayProperty(ListingSiteData.type(trade))
-                            .add(ListingSiteData.trade(trade, "target_volume", "trade_timestamp")));
-            return Reply.ok(json);
+                    .toList();
+            return Reply.ok(LazyJson.of(wanted.size(), () -> byType(types, wanted)));
         });
+    }
+
+    private static ObjectNode byType(final List<String> types, final List<FeedMessage.Trade> trades) {
+        final ObjectNode json = Json.object();
+        types.forEach(json::putArray);
+        trades.forEach(trade -> json.withArrayProperty(ListingSiteData.type(trade))
+                .add(ListingSiteData.trade(trade, "target_volume", "trade_timestamp")));
+        return json;
     }
 
     /** Returns the newest trades of the requested period, whose end includes its whole second or millisecond. */

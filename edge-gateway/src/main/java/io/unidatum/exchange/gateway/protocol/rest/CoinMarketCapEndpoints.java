@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.FeeFacts;
 import io.unidatum.exchange.gateway.core.account.FundFacts;
@@ -47,7 +48,7 @@ final class CoinMarketCapEndpoints {
     }
 
     private CompletableFuture<Reply> summary(final ApiRequest request) {
-        return data.tickers().thenApply(tickers -> Reply.ok(Json.array(tickers, CoinMarketCapEndpoints::summaryOf)));
+        return data.tickers(tickers -> Json.array(tickers, CoinMarketCapEndpoints::summaryOf));
     }
 
     private static ObjectNode summaryOf(final ListingSiteData.Ticker ticker) {
@@ -127,7 +128,7 @@ final class CoinMarketCapEndpoints {
     }
 
     private CompletableFuture<Reply> ticker(final ApiRequest request) {
-        return data.tickers().thenApply(tickers -> {
+        return data.tickers(tickers -> {
             final ObjectNode json = Json.object();
             for (final ListingSiteData.Ticker ticker : tickers) {
                 json.putObject(ListingSiteData.pair(ticker.market()))
@@ -136,7 +137,7 @@ final class CoinMarketCapEndpoints {
                         .put("quote_volume", ticker.decimal("quote_volume_24h"))
                         .put("isFrozen", ticker.market().status() == InstrumentStatus.OPEN ? 0 : 1);
             }
-            return Reply.ok(json);
+            return json;
         });
     }
 
@@ -153,7 +154,7 @@ final class CoinMarketCapEndpoints {
         return data.latestTrades(market(request)).thenApply(trades -> {
             final List<FeedMessage.Trade> recent =
                     trades.stream().filter(trade -> trade.timeNs() >= sinceNs).toList();
-            return Reply.ok(Json.array(recent, trade -> ListingSiteData.trade(trade, "quote_volume", "timestamp")));
+            return Reply.ok(LazyJson.array(recent, trade -> ListingSiteData.trade(trade, "quote_volume", "timestamp")));
         });
     }
 

@@ -4,6 +4,7 @@ import io.unidatum.exchange.gateway.api.KnownNames;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.BodyFields;
 import io.unidatum.exchange.gateway.core.orders.OrderParser;
+import io.unidatum.exchange.gateway.core.share.LargeAnswers;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.ledger.KnownNetworks;
 import io.unidatum.exchange.gateway.protocol.ledger.LedgerClient;
@@ -20,6 +21,7 @@ public final class Endpoints {
     private final List<Route> routes = new ArrayList<>();
     private final MountedApi mounted;
     private final FirmEndpoints firms;
+    private final LargeAnswers answers;
 
     /** Builds the routes. {@code mounted} is an additional API on the same port, or null. */
     public Endpoints(
@@ -32,6 +34,7 @@ public final class Endpoints {
             final WebhookEndpoints webhooks,
             final MountedApi mounted) {
         this.mounted = mounted;
+        this.answers = core.answers();
         this.firms = new FirmEndpoints(core);
         // Routes are tried in this order.
         addOrders(new OrderEndpoints(core, orders));
@@ -61,6 +64,10 @@ public final class Endpoints {
     /** Returns the additional API, or null. */
     MountedApi mounted() {
         return mounted;
+    }
+
+    LargeAnswers answers() {
+        return answers;
     }
 
     /** Returns all routes in matching order. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
@@ -21,9 +22,13 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** REST endpoints with which a master account manages sub-accounts and transfers. Thread safe. */
 record FirmEndpoints(Core core) {
+    /** A sub-account is listed with its limits and its balances. */
+    private static final int ROWS_PER_SUB_ACCOUNT = 4;
+
     private static final String SUB_ACCOUNT = "sub_account";
     private static final int DEFAULT_ROWS = 100;
 
@@ -67,7 +72,10 @@ record FirmEndpoints(Core core) {
     }
 
     CompletableFuture<Reply> list(final ApiRequest request) {
-        return asMaster(request.reader(), request.minSequence(), master -> {
+        final Predicate<AccountFacts> isLong =
+                account -> account.firm().subAccounts().size() * ROWS_PER_SUB_ACCOUNT > LazyJson.SMALL_ROWS;
+        return core.accountList(request.reader().account(), request.minSequence(), isLong, account -> {
+            final AccountFacts master = account.requireMaster();
             final ObjectNode json = Json.ofAccount(master.id());
             json.set("sub_accounts", Json.array(master.firm().subAccounts(), this::toJson));
             return Reply.ok(json.put("sequence", master.sequence()));

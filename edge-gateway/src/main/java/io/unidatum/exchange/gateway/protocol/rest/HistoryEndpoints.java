@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.CandleInterval;
 import io.unidatum.exchange.gateway.core.history.FillFilter;
@@ -35,7 +36,7 @@ record HistoryEndpoints(Core core, KnownNetworks networks) {
                     final ObjectNode json =
                             Json.object().put("symbol", instrument.symbol()).put("interval", interval.text());
                     final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-                    json.set("candles", Json.array(candles, candle -> candle.toJson(candle.endNs() <= nowNs)));
+                    json.set("candles", LazyJson.array(candles, candle -> candle.toJson(candle.endNs() <= nowNs)));
                     return Reply.ok(json);
                 });
     }

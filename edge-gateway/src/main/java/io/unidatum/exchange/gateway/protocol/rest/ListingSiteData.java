@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.MarketHub;
+import io.unidatum.exchange.gateway.core.market.MarketJson;
 import io.unidatum.exchange.gateway.core.market.MarketResponses;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.sbe.common.Side;
@@ -55,12 +57,15 @@ record ListingSiteData(Core core) {
         return market;
     }
 
-    /** Returns the tickers of all {@link #markets()}. A site would take a missing market for a delisted one. */
-    CompletableFuture<List<Ticker>> tickers() {
+    /** Responds with the tickers of all {@link #markets()}. A site would take a missing market for a delisted one. */
+    CompletableFuture<Reply> tickers(final Function<List<Ticker>, JsonNode> toJson) {
         final List<InstrumentInfo> markets = markets();
-        return query(true, responses -> markets.stream()
-                .map(market -> new Ticker(market, responses.ticker(market)))
-                .toList());
+        return query(true, responses -> markets.stream().map(responses::summary).toList())
+                .thenApply(found -> Reply.ok(LazyJson.of(
+                        found.size(),
+                        () -> toJson.apply(found.stream()
+                                .map(market -> new Ticker(market.instrument(), MarketJson.ticker(market)))
+                                .toList()))));
     }
 
     /** Returns the levels per side for the parameter {@code depth}, which counts both sides; 0 asks for all. */

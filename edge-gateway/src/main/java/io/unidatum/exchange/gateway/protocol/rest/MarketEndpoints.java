@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.TradingHistory;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
@@ -26,7 +27,7 @@ record MarketEndpoints(Core core) {
         final List<InstrumentInfo> markets = request.flag("delisted")
                 ? core.instruments().withDelisted()
                 : core.instruments().all();
-        final ObjectNode json = Json.object().set("symbols", Json.array(markets, InstrumentInfo::toJson));
+        final ObjectNode json = Json.object().set("symbols", LazyJson.array(markets, InstrumentInfo::toJson));
         return CompletableFuture.completedFuture(Reply.ok(json));
     }
 

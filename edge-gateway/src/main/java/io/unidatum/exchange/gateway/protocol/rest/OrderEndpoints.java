@@ -1,8 +1,10 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.OrderRef;
@@ -102,7 +104,7 @@ record OrderEndpoints(Core core, OrderService orders) {
                     if (found == null) {
                         throw new ApiException(404, "UNKNOWN_ORDER", "your account has no order with this id");
                     }
-                    return Reply.ok(found.toJson());
+                    return Reply.ok(LazyJson.of(found.rows(), found::toJson));
                 });
     }
 
@@ -114,10 +116,11 @@ record OrderEndpoints(Core core, OrderService orders) {
                 statuses(request.query("status")),
                 request.query("client_order_id"),
                 SpanParameters.of(request, DEFAULT_LIMIT, MAX_LIMIT));
-        return core.history()
-                .orders(filter, request.minSequence())
-                .thenApply(page -> SpanParameters.reply(
-                        Json.object(), "orders", filter.span(), page, OrderRecord::orderId, OrderRecord::toJson));
+        return core.history().orders(filter, request.minSequence()).thenApply(page -> {
+            final JsonNode rows = LazyJson.array(page.rows(), OrderRecord::rows, OrderRecord::toJson);
+            return SpanParameters.withCursor(
+                    Json.object().set("orders", rows), filter.span(), page, OrderRecord::orderId);
+        });
     }
 
     private static Set<OrderStatus> statuses(final String text) {

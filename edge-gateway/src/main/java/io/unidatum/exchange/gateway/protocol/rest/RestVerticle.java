@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
+import io.unidatum.exchange.gateway.core.share.FairPool;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.settings.HttpSettings;
@@ -249,8 +250,16 @@ public final class RestVerticle extends VerticleBase {
     private void serve(final RoutingContext ctx, final Route route) {
         final Turn turn = route.sendsCommand() && needsTurns(ctx) ? nextTurn(ctx) : Turn.NONE;
         final long notBeforeMs = channelOf(ctx).inputAge().onInput();
-        serve(ctx, turn, body -> route.endpoint()
-                .serve(new ApiRequest(ctx, authenticator, route, body, turn, notBeforeMs)));
+        serve(ctx, turn, body -> {
+            final CompletableFuture<Reply> reply =
+                    route.endpoint().serve(new ApiRequest(ctx, authenticator, route, body, turn, notBeforeMs));
+            return route.sendsCommand() ? reply : serialiseIfLarge(ctx, reply);
+        });
+    }
+
+    private CompletableFuture<Reply> serialiseIfLarge(final RoutingContext ctx, final CompletableFuture<Reply> reply) {
+        final long account = ctx.get(ApiRequest.ACCOUNT, FairPool.PUBLIC);
+        return reply.thenCompose(found -> found.serialiseIfLarge(endpoints.answers(), account));
     }
 
     private void serve(final RoutingContext ctx, final MountedApi mounted) {
@@ -375,7 +384,11 @@ public final class RestVerticle extends VerticleBase {
         if (reply.replayed()) {
             ctx.response().putHeader("Idempotent-Replayed", "true");
         }
-        end(ctx, reply.status(), reply.retryAfterSeconds(), Json.text(reply.body()));
+        if (reply.serialised() == null) {
+            end(ctx, reply.status(), reply.retryAfterSeconds(), Json.text(reply.body()));
+        } else if (putHead(ctx, reply.status(), reply.retryAfterSeconds())) {
+            writeLarge(ctx, reply.serialised());
+        }
     }
 
     /** A pipelining connection gets no pause, because its cancels would wait behind each refusal. */
@@ -412,8 +425,7 @@ public final class RestVerticle extends VerticleBase {
             ctx.response().end();
             return;
         }
-        channelOf(ctx)
-                .track(ctx.response().write(text), text.length())
+        SlicedBody.write(ctx.response(), channelOf(ctx), text.getBytes(StandardCharsets.UTF_8))
                 .onSuccess(written -> next(ctx, download, following -> write(ctx, download, following)))
                 .onFailure(failure -> load.inFlight.decrementAndGet());
     }
@@ -468,9 +480,16 @@ public final class RestVerticle extends VerticleBase {
     }
 
     private void end(final RoutingContext ctx, final int status, final int retryAfterSeconds, final String body) {
+        if (putHead(ctx, status, retryAfterSeconds)) {
+            write(ctx, body);
+        }
+    }
+
+    /** Sets the status and its headers. Returns false if it is too late for a response. */
+    private boolean putHead(final RoutingContext ctx, final int status, final int retryAfterSeconds) {
         final HttpServerResponse response = ctx.response();
         if (response.ended() || response.closed()) {
-            return;
+            return false;
         }
         putRateLimit(ctx);
         if (retryAfterSeconds > 0) {
@@ -480,7 +499,6 @@ public final class RestVerticle extends VerticleBase {
             response.putHeader("WWW-Authenticate", "HMAC-SHA256");
         }
         response.setStatusCode(status);
-        write(ctx, body);
         if (LOGGER.isDebugEnabled()) {
             LOGGER.debug(
                     "event=request method={} path={} status={} request_id={}",
@@ -489,6 +507,7 @@ public final class RestVerticle extends VerticleBase {
                     status,
                     ctx.<String>get("request_id"));
         }
+        return true;
     }
 
     /** Adds the order rate limit headers, for the caller's account if it is known. */
@@ -505,6 +524,15 @@ public final class RestVerticle extends VerticleBase {
                     .end();
         } else {
             channelOf(ctx).track(ctx.response().end(body), body.length());
+        }
+    }
+
+    private static void writeLarge(final RoutingContext ctx, final byte[] body) {
+        final HttpServerResponse response = ctx.response().putHeader("Content-Length", Integer.toString(body.length));
+        if (ctx.request().method() == HttpMethod.HEAD) {
+            response.end();
+        } else {
+            SlicedBody.end(response, channelOf(ctx), body);
         }
     }
 

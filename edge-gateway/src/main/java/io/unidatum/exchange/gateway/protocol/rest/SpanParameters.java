@@ -1,7 +1,7 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.history.Page;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.function.Function;
@@ -36,7 +36,7 @@ final class SpanParameters {
                 (int) request.number("limit", defaultLimit, 1, maxLimit));
     }
 
-    /** Adds a page of rows and the cursor of the next page to a response. */
+    /** Adds a page of rows and the cursor of the next page to a response. {@code toJson} may run on any thread. */
     static <T> Reply reply(
             final ObjectNode json,
             final String name,
@@ -44,7 +44,12 @@ final class SpanParameters {
             final Page<T> page,
             final Function<T, Long> id,
             final Function<T, ObjectNode> toJson) {
-        json.set(name, Json.array(page.rows(), toJson));
+        return withCursor(json.set(name, LazyJson.array(page.rows(), toJson)), span, page, id);
+    }
+
+    /** Adds the cursor of the next page to a response that has the rows. */
+    static <T> Reply withCursor(
+            final ObjectNode json, final Span span, final Page<T> page, final Function<T, Long> id) {
         if (page.hasMore()) {
             json.put(span.oldestFirst() ? "next_after" : "next_before", Long.toUnsignedString(page.lastId(id)));
         }

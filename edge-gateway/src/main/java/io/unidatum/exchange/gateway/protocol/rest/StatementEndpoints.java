@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.Page;
@@ -21,7 +22,7 @@ record StatementEndpoints(Core core) {
             final ObjectNode json = Json.ofAccount(account)
                     .put("from", period.fromNs() == 0 ? null : Times.text(period.fromNs()))
                     .put("to", period.beforeNs() == Long.MAX_VALUE ? null : Times.text(period.beforeNs()));
-            json.set("balances", Json.array(page.rows(), line -> toJson(line, includesFirm)));
+            json.set("balances", LazyJson.array(page.rows(), line -> toJson(line, includesFirm)));
             if (page.warning() != null) {
                 json.put("warning", page.warning());
             }

@@ -128,6 +128,14 @@ public final class ClientChannel {
         channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
+    /**
+     * Runs a task on the connection's event loop, once that has read the input of all its connections. An ordinary task
+     * would run first, and so would those that it adds.
+     */
+    public void afterWaitingInput(final Runnable task) {
+        channel.eventLoop().schedule(task, 0, TimeUnit.NANOSECONDS);
+    }
+
     /** Installs the handlers that observe an HTTP/1.1 connection, and the WebSocket that it may become. */
     void watchHttp() {
         final ChannelHandlerContext last = channel.pipeline().context(VertxHandler.class);

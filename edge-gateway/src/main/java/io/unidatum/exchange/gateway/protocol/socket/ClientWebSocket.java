@@ -1,13 +1,18 @@
 package io.unidatum.exchange.gateway.protocol.socket;
 
 import io.github.bucket4j.Bucket;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Digits;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrameType;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.ObjLongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The protocol-independent part of a client's WebSocket: rate limiting, liveness checks and suppression of writes after
@@ -17,6 +22,7 @@ public class ClientWebSocket {
     public static final short POLICY_VIOLATION = 1008;
     public static final short TRY_AGAIN_LATER = 1013;
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(ClientWebSocket.class);
     private static final short GOING_AWAY = 1001;
 
     private static final int MESSAGES_PER_SECOND = 50;
@@ -35,7 +41,7 @@ public class ClientWebSocket {
      * Vert.x reports a socket as closed only once the client has confirmed. Until then it would send data after the
      * Close frame.
      */
-    private boolean isClosing;
+    private volatile boolean isClosing;
 
     protected ClientWebSocket(final ServerWebSocket socket, final ClientChannel channel) {
         this.socket = socket;
@@ -63,6 +69,23 @@ public class ClientWebSocket {
             }
         });
         socket.textMessageHandler(text -> handler.accept(text, age.onInput()));
+        socket.exceptionHandler(this::onUnreadableInput);
+    }
+
+    /**
+     * Closes at once, on the socket's own event loop, because Vert.x goes on to close with 1000. Netty names the code
+     * for a bad frame. Vert.x names none for a message whose frames together are too large.
+     */
+    private void onUnreadableInput(final Throwable failure) {
+        LOGGER.debug("event=websocket_error reason={}", failure.toString());
+        if (failure instanceof IOException) {
+            // The connection is gone, so no frame can be sent.
+            return;
+        }
+        final WebSocketCloseStatus status = failure instanceof CorruptedWebSocketFrameException corrupted
+                ? corrupted.closeStatus()
+                : WebSocketCloseStatus.MESSAGE_TOO_BIG;
+        close((short) status.code(), "MESSAGE_NOT_ACCEPTED");
     }
 
     /** Applies back pressure, unless the socket is closing and only its remaining input matters. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.account.Balance;
@@ -63,7 +64,7 @@ record Accounts(Core core) {
         final List<InstrumentInfo> wanted =
                 core.instruments().oneOrAll(request.parameters().text("symbol"));
         request.parameters().rejectUnknown();
-        return core.account(request.account(), 0, account -> {
+        return core.accountList(request.account(), 0, account -> wanted.size() > LazyJson.SMALL_ROWS, account -> {
             return Json.array(wanted, instrument -> {
                 final ObjectNode rates =
                         Fees.of(account, instrument.instrumentId()).toJson(false);

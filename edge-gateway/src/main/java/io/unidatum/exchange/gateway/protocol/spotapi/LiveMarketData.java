@@ -3,13 +3,14 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
+import io.unidatum.exchange.gateway.core.market.MarketSummary;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Spot API queries for books and tickers. Thread safe. */
@@ -31,10 +32,7 @@ record LiveMarketData(Core core) {
         if (type != null && !type.equals("FULL") && !type.equals("MINI")) {
             throw ApiError.badRequest("INVALID_PARAMETER", "type must be FULL or MINI");
         }
-        return each(
-                request,
-                LiveMarket::hasTicker,
-                (instrument, market) -> SpotMarketJson.day(instrument, market, !"MINI".equals(type)));
+        return each(request, LiveMarket::hasTicker, market -> SpotMarketJson.day(market, !"MINI".equals(type)));
     }
 
     CompletableFuture<JsonNode> price(final Request request) {
@@ -49,7 +47,7 @@ record LiveMarketData(Core core) {
     private CompletableFuture<JsonNode> each(
             final Request request,
             final Predicate<LiveMarket> hasData,
-            final BiFunction<InstrumentInfo, LiveMarket, ObjectNode> query) {
+            final Function<MarketSummary, ObjectNode> toJson) {
         final boolean isOne = request.parameters().has("symbol");
         final List<InstrumentInfo> named = request.parameters().markets(core.instruments());
         final StatusFilter status = StatusFilter.of(request.parameters());
@@ -60,7 +58,7 @@ record LiveMarketData(Core core) {
         final List<InstrumentInfo> candidates =
                 named == null ? core.instruments().all() : named;
         return core.markets()
-                .queryAll(candidates.stream().filter(status::matches).toList(), hasData, query)
-                .thenApply(responses -> isOne ? responses.get(0) : Json.array().addAll(responses));
+                .summaries(candidates.stream().filter(status::matches).toList(), hasData)
+                .thenApply(markets -> isOne ? toJson.apply(markets.get(0)) : LazyJson.array(markets, toJson));
     }
 }

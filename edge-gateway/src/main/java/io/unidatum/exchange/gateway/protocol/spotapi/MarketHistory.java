@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.history.AggregateReader;
 import io.unidatum.exchange.gateway.core.history.CandleInterval;
@@ -31,7 +32,7 @@ final class MarketHistory {
         final InstrumentInfo instrument = request.parameters().market(core.instruments());
         final int limit = request.parameters().limit(500, TradingHistory.MAX_ROWS);
         request.parameters().rejectUnknown();
-        return latest(instrument, limit).thenApply(trades -> Json.array(trades, TradeJson::trade));
+        return latest(instrument, limit).thenApply(trades -> LazyJson.array(trades, TradeJson::trade));
     }
 
     CompletableFuture<JsonNode> olderTrades(final Request request) {
@@ -42,7 +43,7 @@ final class MarketHistory {
         return (fromId < 0
                         ? latest(instrument, limit)
                         : read(instrument, Span.newest(limit).startingAt(fromId)))
-                .thenApply(trades -> Json.array(trades, TradeJson::trade));
+                .thenApply(trades -> LazyJson.array(trades, TradeJson::trade));
     }
 
     CompletableFuture<JsonNode> aggregates(final Request request) {
@@ -54,7 +55,7 @@ final class MarketHistory {
         final var found = span.equals(Span.newest(limit))
                 ? aggregates.latest(instrument, limit)
                 : aggregates.read(instrument, span);
-        return found.thenApply(trades -> Json.array(trades, TradeJson::aggregate));
+        return found.thenApply(trades -> LazyJson.array(trades, TradeJson::aggregate));
     }
 
     CompletableFuture<JsonNode> candles(final Request request) {
@@ -76,7 +77,7 @@ final class MarketHistory {
                         fromMs < 0 ? TradingHistory.LATEST : ns(fromMs),
                         toMs < 0 ? Long.MAX_VALUE : ns(toMs + 1),
                         limit)
-                .thenApply(candles -> Json.array(candles, TradeJson::candle));
+                .thenApply(candles -> LazyJson.array(candles, TradeJson::candle));
     }
 
     CompletableFuture<JsonNode> averagePrice(final Request request) {

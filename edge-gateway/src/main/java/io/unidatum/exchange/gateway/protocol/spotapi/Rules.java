@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
@@ -16,6 +17,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** The markets and their rules, and the exchange's time. Thread safe. */
 public record Rules(Core core) {
+    /** A symbol has several filters. */
+    private static final int ROWS_PER_SYMBOL = 8;
+
     private static final int DECIMALS = 8;
 
     /**
@@ -56,16 +60,15 @@ public record Rules(Core core) {
                 .add(WEIGHT_LIMIT.deepCopy())
                 .add(orderLimit(core.rateLimit().accountLimit()));
         json.putArray("exchangeFilters");
-        final ArrayNode symbols = json.putArray("symbols");
         // Clients learn from this list whose trades they can ask for, so it keeps the delisted markets.
-        if (permissions == null || permissions.stream().anyMatch("SPOT"::equalsIgnoreCase)) {
-            for (final InstrumentInfo instrument :
-                    named == null ? core.instruments().withDelisted() : named) {
-                if (status.matches(instrument)) {
-                    symbols.add(symbol(instrument, withPermissions));
-                }
-            }
-        }
+        final List<InstrumentInfo> candidates =
+                named == null ? core.instruments().withDelisted() : named;
+        final boolean wantsSpot = permissions == null || permissions.stream().anyMatch("SPOT"::equalsIgnoreCase);
+        final List<InstrumentInfo> markets =
+                wantsSpot ? candidates.stream().filter(status::matches).toList() : List.of();
+        json.set(
+                "symbols",
+                LazyJson.array(markets, market -> ROWS_PER_SYMBOL, market -> symbol(market, withPermissions)));
         return CompletableFuture.completedFuture(json);
     }
 

@@ -1,11 +1,14 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.core.market.BestLevels;
+import io.unidatum.exchange.gateway.api.LazyJson;
+import io.unidatum.exchange.gateway.core.market.BookLevels;
 import io.unidatum.exchange.gateway.core.market.FeedMessage;
 import io.unidatum.exchange.gateway.core.market.LiveMarket;
+import io.unidatum.exchange.gateway.core.market.MarketSummary;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.protocol.Decimal8;
 import java.math.BigDecimal;
@@ -18,43 +21,43 @@ public final class SpotMarketJson {
     /** Renders at most {@code depth} levels per side. */
     public static ObjectNode depth(final LiveMarket market, final int depth) {
         final ObjectNode json = Json.object().put("lastUpdateId", market.book().sequence());
-        json.set("bids", levels(market.book().bids(), depth));
-        json.set("asks", levels(market.book().asks(), depth));
+        json.set("bids", levels(market.book().bids().top(depth)));
+        json.set("asks", levels(market.book().asks().top(depth)));
         return json;
     }
 
-    static ObjectNode price(final InstrumentInfo instrument, final LiveMarket market) {
-        return symbol(instrument).put("price", Decimals.text(market.ticker().lastPrice()));
+    static ObjectNode price(final MarketSummary market) {
+        return symbol(market.instrument())
+                .put("price", Decimals.text(market.ticker().lastPrice()));
     }
 
-    static ObjectNode best(final InstrumentInfo instrument, final LiveMarket market) {
-        final ObjectNode json = symbol(instrument);
-        putBest(json, market.book().bids(), "bidPrice", "bidQty");
-        putBest(json, market.book().asks(), "askPrice", "askQty");
+    static ObjectNode best(final MarketSummary market) {
+        final ObjectNode json = symbol(market.instrument());
+        putBest(json, market.best().bids(), "bidPrice", "bidQty");
+        putBest(json, market.best().asks(), "askPrice", "askQty");
         return json;
     }
 
     /** Adds the price and quantity of a side's best level. Both are 0 if the side is empty. */
     public static void putBest(
-            final ObjectNode json, final BestLevels side, final String price, final String quantity) {
-        final FeedMessage.Levels best = side.top(1);
+            final ObjectNode json, final FeedMessage.Levels best, final String price, final String quantity) {
         final boolean isEmpty = best.prices().length == 0;
         json.put(price, Decimals.text(isEmpty ? 0 : best.prices()[0]))
                 .put(quantity, Decimals.text(isEmpty ? 0 : best.quantities()[0]));
     }
 
     /** Renders the 24-hour ticker. */
-    static ObjectNode day(final InstrumentInfo instrument, final LiveMarket market, final boolean isFull) {
+    static ObjectNode day(final MarketSummary market, final boolean isFull) {
         final FeedMessage.Ticker ticker = market.ticker();
-        final ObjectNode json = symbol(instrument);
+        final ObjectNode json = symbol(market.instrument());
         if (isFull) {
             json.put("priceChange", Decimals.text(ticker.lastPrice() - ticker.openPrice()));
             json.put("priceChangePercent", changePercent(ticker));
             json.put("weightedAvgPrice", averagePrice(ticker));
             json.put("prevClosePrice", Decimals.text(ticker.openPrice()));
             json.put("lastQty", Decimals.text(ticker.lastQuantity()));
-            putBest(json, market.book().bids(), "bidPrice", "bidQty");
-            putBest(json, market.book().asks(), "askPrice", "askQty");
+            putBest(json, market.best().bids(), "bidPrice", "bidQty");
+            putBest(json, market.best().asks(), "askPrice", "askQty");
         }
         return json.put("lastPrice", Decimals.text(ticker.lastPrice()))
                 .put("openPrice", Decimals.text(ticker.openPrice()))
@@ -93,9 +96,12 @@ public final class SpotMarketJson {
         return Json.object().put("symbol", instrument.compactSymbol());
     }
 
-    private static ArrayNode levels(final BestLevels side, final int depth) {
+    private static JsonNode levels(final FeedMessage.Levels best) {
+        return LazyJson.of(BookLevels.rows(best), () -> pairs(best));
+    }
+
+    private static ArrayNode pairs(final FeedMessage.Levels best) {
         final ArrayNode list = Json.array();
-        final FeedMessage.Levels best = side.top(depth);
         for (int i = 0; i < best.prices().length; i++) {
             list.addArray().add(Decimals.text(best.prices()[i])).add(Decimals.text(best.quantities()[i]));
         }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.gateway.api.Failures;
-import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.api.RejectTable;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.Alias;
@@ -162,6 +162,6 @@ record SpotOrderLists(Core core, IdempotentOrders once, SpotOrderQueries orders,
     }
 
     private CompletableFuture<JsonNode> lists(final List<OrderRecord> found) {
-        return core.finder().lists(OrderListJson.pairs(found)).thenApply(lists -> Json.array(lists, json::of));
+        return core.finder().lists(OrderListJson.pairs(found)).thenApply(lists -> LazyJson.array(lists, json::of));
     }
 }

@@ -1,10 +1,10 @@
 package io.unidatum.exchange.gateway.protocol.spotapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.alias.Alias;
 import io.unidatum.exchange.gateway.core.alias.ClientIdAliases;
@@ -48,8 +48,7 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
     CompletableFuture<JsonNode> open(final Request request) {
         final int instrumentId = core.instruments().idOrAll(request.parameters().text("symbol"));
         request.parameters().rejectUnknown();
-        return open(request.account(), instrumentId)
-                .thenApply(orders -> Json.array(orders, order -> LazyJson.of(() -> OrderJson.found(order))));
+        return open(request.account(), instrumentId).thenApply(orders -> LazyJson.array(orders, OrderJson::found));
     }
 
     CompletableFuture<JsonNode> all(final Request request) {
@@ -59,7 +58,7 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
         final Span span = MarketHistory.span(parameters, "orderId", limit);
         parameters.rejectUnknown();
         return past(request.account(), instrument.instrumentId(), span)
-                .thenApply(orders -> Json.array(orders, OrderJson::found));
+                .thenApply(orders -> LazyJson.array(orders, OrderJson::found));
     }
 
     CompletableFuture<JsonNode> fills(final Request request) {
@@ -78,11 +77,10 @@ record SpotOrderQueries(Core core, ClientIdAliases aliases) {
                         new FillFilter(request.account(), false, instrument.instrumentId(), Math.max(0, orderId), span),
                         0)
                 .thenApply(page -> {
-                    final ArrayNode list = Json.array();
-                    whole(page, span).stream()
+                    final List<Fill> fills = whole(page, span).stream()
                             .sorted(Comparator.comparingLong(Fill::tradeId))
-                            .forEach(fill -> list.add(TradeJson.fill(fill, instrument)));
-                    return list;
+                            .toList();
+                    return LazyJson.array(fills, fill -> TradeJson.fill(fill, instrument));
                 });
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import io.unidatum.exchange.gateway.api.ApiError;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -45,7 +46,7 @@ public final class Timestamp extends LongNode {
         };
     }
 
-    /** Converts all timestamps in a response to microseconds, in place. */
+    /** Converts all timestamps in a response to microseconds. Returns the result, and may change its argument. */
     public static JsonNode inMicroseconds(final JsonNode json) {
         if (json instanceof ObjectNode object) {
             object.properties().forEach(field -> field.setValue(inMicroseconds(field.getValue())));
@@ -54,7 +55,7 @@ public final class Timestamp extends LongNode {
                 array.set(i, inMicroseconds(array.get(i)));
             }
         } else if (json instanceof POJONode node && node.getPojo() instanceof LazyJson lazy) {
-            return LazyJson.of(() -> inMicroseconds(lazy.value().get()));
+            return LazyJson.deferred(() -> inMicroseconds(lazy.value().get()));
         }
         return json instanceof Timestamp time ? LongNode.valueOf(time.epochNs / 1_000) : json;
     }

@@ -1,7 +1,5 @@
 package io.unidatum.exchange.gateway.protocol.websocket;
 
-import io.unidatum.exchange.gateway.protocol.socket.WebSocketFrames;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,11 +34,11 @@ final class AccountBatch {
 
     /**
      * Whether a client that has everything up to a sequence needs exactly this batch's {@link #frames}. That excludes
-     * duplicates, notices of missing events, and snapshots that are too large for one text.
+     * duplicates, notices of missing events, and large snapshots.
      */
     boolean follows(final long sequence) {
         for (final AccountStreams.Message message : messages) {
-            if (message.sequence() <= sequence || message.texts().size() != 1) {
+            if (message.sequence() <= sequence || message.texts().size() != 1 || message.isLargeSnapshot()) {
                 return false;
             }
         }
@@ -50,11 +48,9 @@ final class AccountBatch {
     /** Returns the WebSocket frames of all messages. */
     byte[] frames() {
         if (frames == null) {
-            final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            for (final AccountStreams.Message message : messages) {
-                message.texts().forEach(text -> bytes.writeBytes(WebSocketFrames.text(text.json())));
-            }
-            frames = bytes.toByteArray();
+            frames = AccountText.frames(messages.stream()
+                    .flatMap(message -> message.texts().stream())
+                    .toList());
         }
         return frames;
     }

@@ -1,12 +1,9 @@
 package io.unidatum.exchange.gateway.protocol.websocket;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
-import io.unidatum.exchange.gateway.api.Times;
 import io.unidatum.exchange.gateway.core.account.AccountFacts;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.account.AccountListener;
@@ -19,13 +16,13 @@ import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -41,9 +38,6 @@ public final class AccountStreams implements AccountListener {
      * snapshots would exceed it must subscribe again.
      */
     static final int MAX_RELOADED_ORDERS = 50_000;
-    /** Several client libraries reject messages above 1 MiB. */
-    private static final int MAX_SNAPSHOT_LENGTH = 900_000;
-
     /**
      * Maps each account without subscribers to the time at which its last subscriber left, oldest first. These accounts
      * are still followed in case a client reconnects.
@@ -70,6 +64,11 @@ public final class AccountStreams implements AccountListener {
             }
             return size;
         }
+
+        /** Whether it must be encoded off the event loop. An event never waits for that, whatever its size. */
+        boolean isLargeSnapshot() {
+            return texts.get(0) instanceof AccountSnapshot && AccountText.areLarge(texts);
+        }
     }
 
     /** {@code sink} receives the messages of each journal frame on the read model's thread, and must not block. */
@@ -92,18 +91,27 @@ public final class AccountStreams implements AccountListener {
      * Opens an account's stream.
      *
      * @param from sequence of the last message that the client has, which is sent again; 0 for a snapshot.
+     * @param onCopied runs on the read model's thread, so that what it passes on is in order with the live messages.
      * @return fails with an {@link io.unidatum.exchange.gateway.api.ApiException} 409 CANNOT_RESUME if this gateway no
      *     longer has all missed messages.
      */
-    CompletableFuture<InitialMessages> open(
-            final ReadModel readModel, final long account, final long from, final Duration wait) {
+    CompletableFuture<?> open(
+            final ReadModel readModel,
+            final long account,
+            final long from,
+            final Duration wait,
+            final Consumer<InitialMessages> onCopied) {
         follow(account);
         return readModel.isBeyondJournal(from).thenCompose(isBeyond -> {
             if (isBeyond) {
                 throw cannotResume();
             }
-            return AccountFacts.query(
-                    readModel, account, from, wait, current -> initialMessages(readModel, current.require(), from));
+            final Predicate<AccountFacts> isLong =
+                    current -> from == 0 && ReadModel.isLong(0, current.openOrderCount());
+            return AccountFacts.queryList(readModel, account, from, wait, isLong, current -> {
+                onCopied.accept(initialMessages(readModel, current.require(), from));
+                return null;
+            });
         });
     }
 
@@ -229,35 +237,8 @@ public final class AccountStreams implements AccountListener {
     }
 
     private Message snapshot(final AccountFacts account, final String warning) {
-        final ObjectNode json = Json.object();
-        json.put("type", "account").put("channel", "account").put("snapshot", true);
-        json.put("account", Long.toUnsignedString(account.id()));
-        json.put("sequence", account.sequence());
-        json.put("time", Times.text(account.timeNs()));
-        json.set("balances", Json.array(account.balances(), Balance::toJson));
-        final ArrayNode orders = json.putArray("orders");
-        final List<AccountText> texts = new ArrayList<>();
-        int length = 0;
-        for (final Iterator<OrderRecord> open = account.openOrders().iterator(); open.hasNext(); ) {
-            final OrderRecord order = open.next();
-            if (length < MAX_SNAPSHOT_LENGTH) {
-                final String text = Json.text(order.toJson());
-                orders.addRawValue(new RawValue(text));
-                length += text.length();
-            } else {
-                texts.add(new AccountText.OfOrder(account.sequence(), order));
-            }
-        }
-        if (!texts.isEmpty()) {
-            json.put("more_orders", texts.size());
-        }
-        json.set("withdrawals", account.openWithdrawals(networks.get()));
-        json.set("maker_protections", account.protections(account.timeNs()));
-        if (warning != null) {
-            json.put("warning", warning);
-        }
-        texts.add(0, AccountText.of(json));
-        return new Message(account.id(), account.sequence(), texts);
+        return new Message(
+                account.id(), account.sequence(), new AccountSnapshot(account, networks.get(), warning).texts());
     }
 
     static ObjectNode event(final String event, final long account, final long sequence) {

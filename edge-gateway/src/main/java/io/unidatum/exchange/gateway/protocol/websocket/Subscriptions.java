@@ -350,17 +350,33 @@ public final class Subscriptions {
         connection.account().open();
         accountListeners.computeIfAbsent(account, id -> new LinkedHashSet<>()).add(connection);
         final Context loop = Vertx.currentContext();
-        streams.open(core.readModel(), account, message.fromSequence(), VIEW_WAIT)
-                .whenComplete((begun, failure) -> loop.runOnContext(done -> {
-                    if (isAccountOpened(connection, message, failure)) {
-                        final boolean isResumed = message.fromSequence() > 0;
-                        final List<AccountText> texts = new ArrayList<>(begun.texts());
-                        texts.add(isResumed ? 0 : texts.size(), subscribedToAccount(message, account, isResumed));
-                        // A snapshot carries the warning itself.
-                        connection.account().begin(texts, begun.sequence(), isResumed ? null : begun.warning());
-                        connection.account().warn(begun.warning());
-                    }
-                }));
+        streams.open(
+                        core.readModel(),
+                        account,
+                        message.fromSequence(),
+                        VIEW_WAIT,
+                        begun -> loop.runOnContext(done -> beginAccount(connection, message, account, begun)))
+                .exceptionally(failure -> {
+                    loop.runOnContext(done -> failAccount(connection, message, failure));
+                    return null;
+                });
+    }
+
+    private static void beginAccount(
+            final WebSocketConnection connection,
+            final ClientMessage message,
+            final long account,
+            final AccountStreams.InitialMessages begun) {
+        // The socket may have authenticated for another account while the snapshot waited for its turn.
+        if (!connection.account().isOpen() || connection.caller().account() != account) {
+            return;
+        }
+        final boolean isResumed = message.fromSequence() > 0;
+        final List<AccountText> texts = new ArrayList<>(begun.texts());
+        texts.add(isResumed ? 0 : texts.size(), subscribedToAccount(message, account, isResumed));
+        // A snapshot carries the warning itself.
+        connection.account().begin(texts, begun.sequence(), isResumed ? null : begun.warning());
+        connection.account().warn(begun.warning());
     }
 
     private static AccountText subscribedToAccount(
@@ -371,19 +387,13 @@ public final class Subscriptions {
         return AccountText.of(isResumed ? json.put("resumed", true) : json);
     }
 
-    /** Returns whether the account stream is open, and sends the client the error if opening failed. */
-    private boolean isAccountOpened(
+    private void failAccount(
             final WebSocketConnection connection, final ClientMessage message, final Throwable failure) {
-        if (!connection.account().isOpen()) {
-            return false;
-        }
-        if (failure != null) {
+        if (connection.account().isOpen()) {
             closeAccount(connection);
             final ApiError unread = new ApiError(500, "INTERNAL", "the account could not be read: subscribe again");
             connection.sendError(Failures.errorOr(failure, unread), message.id());
-            return false;
         }
-        return true;
     }
 
     private void closeAccount(final WebSocketConnection connection) {

@@ -13,12 +13,14 @@ import io.unidatum.exchange.gateway.core.market.Channel;
 import io.unidatum.exchange.gateway.core.market.MarketListener;
 import io.unidatum.exchange.gateway.core.market.MarketMessage;
 import io.unidatum.exchange.gateway.core.market.Subscription;
+import io.unidatum.exchange.gateway.core.share.LargeAnswers;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.unidatum.exchange.gateway.protocol.socket.WebSocketFrames;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /** The socket, subscriptions and identity of one client. Confined to the server's event loop. */
 final class WebSocketConnection extends ClientWebSocket implements MarketListener, ConnectionHolder {
@@ -32,7 +34,7 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
     private final String address;
     private final long connectedNs = System.nanoTime();
     private final Map<Key, Subscription> subscriptions = new LinkedHashMap<>();
-    private final AccountQueue account = new AccountQueue(this);
+    private final AccountQueue account;
     private Caller caller;
     private Caller lateCaller;
     private LogicalConnection logical;
@@ -43,10 +45,16 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
     record Key(Channel channel, String symbol, CandleInterval interval) {}
 
     WebSocketConnection(
-            final String id, final String address, final ServerWebSocket socket, final ClientChannel channel) {
+            final String id,
+            final String address,
+            final ServerWebSocket socket,
+            final ClientChannel channel,
+            final LargeAnswers answers,
+            final Executor loop) {
         super(socket, channel);
         this.id = id;
         this.address = address;
+        this.account = new AccountQueue(this, answers, loop);
     }
 
     String id() {
@@ -157,6 +165,11 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
         sendFrames(message.json(WebSocketFrames::text));
     }
 
+    @Override
+    public void encode(final MarketMessage message) {
+        message.json(WebSocketFrames::text);
+    }
+
     /** Returns a listener that sends this client market data in SBE. Confirmations remain JSON, like requests. */
     MarketListener inSbe() {
         return new MarketListener() {
@@ -168,6 +181,11 @@ final class WebSocketConnection extends ClientWebSocket implements MarketListene
             @Override
             public void send(final MarketMessage message) {
                 sendFrames(message.sbe(WebSocketFrames::binary));
+            }
+
+            @Override
+            public void encode(final MarketMessage message) {
+                message.sbe(WebSocketFrames::binary);
             }
 
             @Override

@@ -48,7 +48,6 @@ public final class WebSocketVerticle extends VerticleBase {
     private static final long MAX_FULL_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int IDLE_HEARTBEATS = 4;
-    private static final short TOO_LARGE = 1009;
 
     private final HttpSettings settings;
     private final GatewayLimits limits;
@@ -229,13 +228,13 @@ public final class WebSocketVerticle extends VerticleBase {
         socket.setWriteQueueMaxSize(limits.webSocketQueueBytes);
         final byte[] id = new byte[16];
         random.nextBytes(id);
-        final WebSocketConnection connection =
-                new WebSocketConnection(HexFormat.of().formatHex(id), peer.address(), socket, peer.channel());
-        socket.exceptionHandler(here(ex -> {
-            // The usual cause is a message above the size limit.
-            LOGGER.debug("event=websocket_error connection={} reason={}", connection.id(), ex.toString());
-            connection.close(TOO_LARGE, "MESSAGE_NOT_ACCEPTED");
-        }));
+        final WebSocketConnection connection = new WebSocketConnection(
+                HexFormat.of().formatHex(id),
+                peer.address(),
+                socket,
+                peer.channel(),
+                core.answers(),
+                core.markets().loop());
         socket.closeHandler(here(done -> {
             onClosed(connection);
             connection.readRemainingCancels();

@@ -261,29 +261,25 @@ class HistoryTest {
     }
 
     @Test
-    void shouldTakeQueriesOfOtherFirmsWhileOneFillsTheQueue() {
+    void shouldAnswerOtherFirmsWhileOneFillsTheQueue() {
         final CompletableFuture<Boolean> gate = new CompletableFuture<>();
         final List<CompletableFuture<Boolean>> admitted = new ArrayList<>();
-        final CompletableFuture<OrderRecord> other;
-        final CompletableFuture<Boolean> probe;
         try {
-            for (int thread = 0; thread < 3; thread++) {
+            for (int thread = 0; thread < 2; thread++) {
                 admitted.add(history.query(1001, NOW, connection -> asked.incrementAndGet() > 0 && gate.join()));
             }
-            await().until(() -> asked.get() == 3);
+            await().until(() -> asked.get() == 2);
             for (int i = 0; i < 224; i++) {
                 admitted.add(history.query(1001, NOW, connection -> true));
             }
             assertThatThrownBy(() -> history.order(SUB_ACCOUNT, 10, NOW).getNow(null))
                     .hasMessageContaining("OVERLOADED");
-            other = history.order(1002, 14, NOW);
-            probe = history.probe();
+            assertThat(history.order(1002, 14, NOW).join().orderId()).isEqualTo(14);
+            assertThat(history.probe().join()).isTrue();
         } finally {
             gate.complete(true);
         }
 
-        assertThat(other.join().orderId()).isEqualTo(14);
-        assertThat(probe.join()).isTrue();
         assertThat(admitted).allMatch(CompletableFuture::join);
         assertThat(history.order(1001, 10, NOW).join()).isNotNull();
     }

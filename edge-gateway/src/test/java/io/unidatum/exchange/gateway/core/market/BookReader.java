@@ -75,6 +75,11 @@ final class BookReader implements MarketListener {
     }
 
     @Override
+    public void encode(final MarketMessage message) {
+        message.sbe();
+    }
+
+    @Override
     public void confirm(final MarketMessage confirmation) {
         assertThat(isInSnapshot).as("the confirmation follows the last page").isFalse();
     }

@@ -127,6 +127,57 @@ class JournalFeedTest {
     }
 
     @Test
+    void shouldSendTheChangesThatALargeSnapshotMissesWhileItIsEncoded() {
+        final List<BookReader> readers = subscribeToALargeBook();
+        for (int i = 0; i < 3; i++) {
+            place(TAKER, Side.BUY, 100 + i, 1);
+            gateway.settle();
+        }
+        assertThat(readers).allMatch(reader -> reader.messages == 0);
+
+        gateway.releaseSnapshots();
+
+        assertTrueBooks(readers);
+        assertThat(readers).allMatch(reader -> reader.snapshots == 1 && reader.messages == 4);
+    }
+
+    @Test
+    void shouldSendNoSnapshotWhoseSubscriptionEndsWhileItIsEncoded() {
+        final List<BookReader> readers = subscribeToALargeBook();
+        readers.forEach(reader -> reader.subscription.end());
+
+        gateway.releaseSnapshots();
+
+        assertThat(readers).allMatch(reader -> reader.messages == 0);
+    }
+
+    @Test
+    void shouldStayExactIfTheViewIsReloadedWhileALargeSnapshotIsEncoded() {
+        final List<BookReader> readers = subscribeToALargeBook();
+        following.clear();
+        place(TAKER, Side.BUY, 100, 1);
+        SteppedGateway.load(machine, gateway.view);
+        following.add(gateway);
+        gateway.settle();
+
+        gateway.releaseSnapshots();
+        place(TAKER, Side.BUY, 101, 1);
+        gateway.settle();
+
+        assertTrueBooks(readers);
+    }
+
+    private List<BookReader> subscribeToALargeBook() {
+        open(EncodingVersions.GROUPS);
+        for (int level = 0; level <= SnapshotBuilder.MAX_SMALL + 10; level++) {
+            place(MAKER, Side.SELL, 100 + level, 1);
+        }
+        gateway.settle();
+        gateway.holdSnapshots();
+        return subscribeToAll(gateway);
+    }
+
+    @Test
     void shouldLetASlowReaderFinishALongSnapshotAndStartAgainOnlyIfItFallsFarBehind() {
         open(EncodingVersions.GROUPS);
         for (int i = 0; i < 2 * OrderSnapshot.PAGE_ORDERS + 10; i++) {
@@ -138,6 +189,7 @@ class JournalFeedTest {
         gateway.settle();
         placeAndCancel(10);
         final BookReader joining = new BookReader(gateway.hub, Channel.LEVEL3_COMPLETE);
+        gateway.settle();
         assertThat(slow.messages).isEqualTo(1);
         assertThat(slow.firstMessage).isSameAs(quick.firstMessage).isSameAs(joining.firstMessage);
         resume(slow);

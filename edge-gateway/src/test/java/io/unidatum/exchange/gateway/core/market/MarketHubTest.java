@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.gateway.api.Amounts;
+import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import io.unidatum.exchange.gateway.core.view.TestInstruments;
 import io.unidatum.exchange.sbe.common.InstrumentStatus;
@@ -116,6 +117,11 @@ class MarketHubTest {
                 hasRoom.set(false);
                 snapshots.add(message.json());
             }
+
+            @Override
+            public void encode(final MarketMessage message) {
+                message.json();
+            }
         };
         final List<Subscription> subscriptions = Stream.of(Channel.ORDERBOOK, Channel.TRADES, Channel.TICKER)
                 .map(channel -> hub.subscribe(slow, channel, DEC_USD, 5, null))
@@ -147,7 +153,7 @@ class MarketHubTest {
     }
 
     @Test
-    void shouldServeTradesNewestFirstOverRest() {
+    void shouldServeTradesNewestFirstOverRest() throws IOException {
         hub.onMessages(List.of(changeAndSnapshot(new Random(1))));
         for (int i = 1; i <= 1_200; i++) {
             hub.onMessages(List.of(new FeedMessage.Trade(1, i, i, i * ONE, ONE, Side.BUY, i)));
@@ -155,7 +161,8 @@ class MarketHubTest {
         final JsonNode trades = answers.trades(DEC_USD, 3).get("trades");
         assertThat(trades).hasSize(3);
         assertThat(trades.get(0).get("trade_id").asText()).isEqualTo("1200");
-        assertThat(answers.trades(DEC_USD, 2_000).get("trades")).hasSize(MarketHub.MAX_TRADES);
+        assertThat(JSON.readTree(Json.text(answers.trades(DEC_USD, 2_000))).get("trades"))
+                .hasSize(MarketHub.MAX_TRADES);
     }
 
     @Test
@@ -351,6 +358,11 @@ class MarketHubTest {
             } catch (final IOException ex) {
                 throw new UncheckedIOException(ex);
             }
+        }
+
+        @Override
+        public void encode(final MarketMessage message) {
+            message.json();
         }
 
         private void take(final JsonNode message) {

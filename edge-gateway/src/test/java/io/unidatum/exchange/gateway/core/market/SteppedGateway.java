@@ -27,12 +27,13 @@ final class SteppedGateway implements JournalSink, JournalHandler {
     private final Queue<Runnable> hubLoop = new ArrayDeque<>();
     private final FrameReader frame = new FrameReader();
     private final JournalFeed feed;
+    private Queue<Runnable> encodings;
     private long nowNs;
 
     SteppedGateway() {
         feed = new JournalFeed(
                 view, () -> hasCaughtUp, viewThread::add, new HubInbox(this::onBatch, hubLoop::add), () -> nowNs);
-        hub = new MarketHub(feed, () -> !hasCaughtUp);
+        hub = new MarketHub(feed, this::build, () -> !hasCaughtUp);
         view.books().listener(feed);
     }
 
@@ -95,6 +96,29 @@ final class SteppedGateway implements JournalSink, JournalHandler {
     public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
         view.onFrameEnd(lastSequence, position, chainHash);
         feed.onFrameEnd();
+    }
+
+    private void build(final SnapshotBuilder.Job job) {
+        hubLoop.add(() -> {
+            final MarketMessage message = job.copy();
+            final Runnable send = () -> hubLoop.add(() -> job.send(message));
+            if (encodings == null) {
+                send.run();
+            } else {
+                encodings.add(send);
+            }
+        });
+    }
+
+    /** Leaves the large snapshots from now on copied, but not yet sent. */
+    void holdSnapshots() {
+        encodings = new ArrayDeque<>();
+    }
+
+    void releaseSnapshots() {
+        run(encodings);
+        encodings = null;
+        settle();
     }
 
     private void onBatch(final List<FeedMessage> messages) {

@@ -4,8 +4,8 @@ package io.unidatum.exchange.gateway.core.market;
 public final class TestHubs {
     private TestHubs() {}
 
-    /** Returns a hub that is never behind the journal, and offers no level 3. */
+    /** Returns a hub that is never behind the journal, and offers neither level 3 nor large snapshots. */
     public static MarketHub withoutOrders() {
-        return new MarketHub(null, () -> false);
+        return new MarketHub(null, null, () -> false);
     }
 }

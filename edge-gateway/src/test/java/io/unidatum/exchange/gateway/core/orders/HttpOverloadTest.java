@@ -113,7 +113,7 @@ class HttpOverloadTest {
         });
         final OrderRateLimit rateLimit = new OrderRateLimit(100, 10, account -> account, System::nanoTime);
         final OrderService orders = new OrderService(new OrderParser(instruments), null, null, null);
-        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, rateLimit);
+        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, rateLimit, null);
         final HealthEndpoint health = new HealthEndpoint(() -> null, false);
         final KeyCheck keys = new KeyCheck(new ApiSecrets(new byte[0]), new ApiKeyDirectory(), () -> 1);
         final RestLoad load = new RestLoad(

@@ -73,7 +73,7 @@ class ReadModelAgentTest {
     /** Queries pile up while the agent is not stepped. */
     private static void assertQueriesAreSharedOut(final ReadModelAgent agent) {
         final long subAccount = ACCOUNT + 1;
-        final ReadModel model = new ReadModel(agent, account -> account == subAccount ? ACCOUNT : account);
+        final ReadModel model = new ReadModel(agent, account -> account == subAccount ? ACCOUNT : account, null);
         final List<CompletableFuture<Long>> admitted = new ArrayList<>();
         for (int i = 0; i < 17_500; i++) {
             admitted.add(model.query(ACCOUNT, 0, WAIT, ExchangeView::sequence));

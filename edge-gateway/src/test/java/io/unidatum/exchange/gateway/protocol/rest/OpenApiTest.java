@@ -85,7 +85,7 @@ class OpenApiTest {
     }
 
     private static Endpoints endpoints() {
-        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, null);
+        final Core core = new Core(null, null, null, null, null, null, null, null, null, null, null, null, null);
         return new Endpoints(
                 core, null, null, null, null, new HealthEndpoint(() -> null, false), WebhookEndpoints.OFF, null);
     }

@@ -46,7 +46,7 @@ class MarketDataTest {
         final InstrumentDirectory instruments = new InstrumentDirectory();
         instruments.replace(List.of(instrument(1, "DEC/USD"), instrument(2, "NEW/USD")));
         final Markets markets = new Markets(hub, Runnable::run);
-        return new Core(null, instruments, null, null, null, history, null, markets, null, null, null, null);
+        return new Core(null, instruments, null, null, null, history, null, markets, null, null, null, null, null);
     }
 
     private static InstrumentInfo instrument(final int id, final String symbol) {

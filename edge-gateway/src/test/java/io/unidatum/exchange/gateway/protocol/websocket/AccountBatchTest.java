@@ -65,6 +65,11 @@ class AccountBatchTest {
             public int size() {
                 return json.length();
             }
+
+            @Override
+            public int rows() {
+                return 1;
+            }
         };
     }
 }

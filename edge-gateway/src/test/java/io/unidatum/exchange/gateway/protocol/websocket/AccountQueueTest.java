@@ -18,8 +18,8 @@ class AccountQueueTest {
 
     private final List<String> sent = new ArrayList<>();
     private boolean full;
-    private final WebSocketConnection connection =
-            new WebSocketConnection("1", "127.0.0.1", socket(), TestChannels.register(new EmbeddedChannel()));
+    private final WebSocketConnection connection = new WebSocketConnection(
+            "1", "127.0.0.1", socket(), TestChannels.register(new EmbeddedChannel()), null, null);
     private final AccountQueue queue = connection.account();
 
     @Test

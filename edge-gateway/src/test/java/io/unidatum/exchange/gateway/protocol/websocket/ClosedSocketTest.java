@@ -52,7 +52,7 @@ class ClosedSocketTest {
     void shouldSendNothingAfterTheClose() throws IOException {
         assertThat(afterTheEnd(socket -> {
                     final WebSocketConnection connection =
-                            new WebSocketConnection("1", "127.0.0.1", socket, ClientChannel.of(socket));
+                            new WebSocketConnection("1", "127.0.0.1", socket, ClientChannel.of(socket), null, null);
                     connection.close(WebSocketConnection.TRY_AGAIN_LATER, "SLOW_CONSUMER");
                     connection.send("{}");
                     connection.ping();

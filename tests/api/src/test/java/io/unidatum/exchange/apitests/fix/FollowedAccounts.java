@@ -59,7 +59,7 @@ final class FollowedAccounts implements AutoCloseable {
                 },
                 () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),
                 cluster.gatewayKey().publicKeyHex());
-        readModel.set(new ReadModel(agent, account -> account));
+        readModel.set(new ReadModel(agent, account -> account, null));
         runner = new AgentRunner(new SleepingMillisIdleStrategy(1), Throwable::printStackTrace, null, agent);
         AgentRunner.startOnThread(runner);
     }

@@ -17,6 +17,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits on connections, over real sockets. Clients get their addresses from a proxy's headers. */
 @Timeout(120)
@@ -39,6 +42,9 @@ class ConnectionLimitsTest {
     private static final int PER_ADDRESS = 16;
     private static final int LIMIT = PER_ADDRESS + 2;
     private static final String PAGE_PATH = "/api/v1/websocket";
+    private static final byte TEXT_FRAME = (byte) 0x81;
+    private static final byte CLOSE_FRAME = (byte) 0x88;
+    private static final byte MASKED_WITH_LONG_LENGTH = (byte) 0xfe;
 
     private static EdgeGateway gateway;
     private static long key;
@@ -150,15 +156,51 @@ class ConnectionLimitsTest {
         second.send(request.replace(",\"ETH76/USD\"", "")).next("subscribed");
     }
 
-    @Test
-    void shouldCloseAnOversizedMessageOnThePagesPath() {
-        final WsClient client = WsClient.connect(gateway.restPort(), PAGE_PATH);
+    /** The JDK's client sends a long message in several frames. */
+    @ParameterizedTest
+    @ValueSource(strings = {PAGE_PATH, "/", "/ws", "/stream", "/ws-api/v3"})
+    void shouldCloseAnOversizedMessageWith1009(final String path) {
+        final WsClient client = WsClient.connect(portOf(path), path);
         clients.add(client);
-        client.next("welcome");
 
-        client.send("x".repeat(16 * 1024 + 1));
+        client.sendUnlessClosed("x".repeat(16 * 1024 + 1));
 
-        await().until(client::isClosed);
+        assertThat(client.awaitClose()).isEqualTo("1009 MESSAGE_NOT_ACCEPTED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PAGE_PATH, "/", "/ws", "/stream", "/ws-api/v3"})
+    void shouldCloseAnOversizedFrameWith1009(final String path) throws IOException {
+        final Socket socket = send(
+                portOf(path),
+                "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                        + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n");
+        final DataInputStream in = new DataInputStream(socket.getInputStream());
+        final StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) in.readUnsignedByte());
+        }
+        final int length = 16 * 1024 + 1;
+        final ByteBuffer frame = ByteBuffer.allocate(8 + length);
+        frame.put(TEXT_FRAME).put(MASKED_WITH_LONG_LENGTH).putShort((short) length);
+
+        socket.getOutputStream().write(frame.array());
+
+        assertThat(closeCode(in)).isEqualTo(1009);
+    }
+
+    private static int portOf(final String path) {
+        return path.equals(PAGE_PATH) ? gateway.restPort() : gateway.webSocketPort();
+    }
+
+    /** Skips frames up to the Close frame, and returns its status code. */
+    private static int closeCode(final DataInputStream in) throws IOException {
+        while (in.readByte() != CLOSE_FRAME) {
+            final int length = in.readUnsignedByte();
+            in.skipNBytes(length < 126 ? length : in.readUnsignedShort());
+        }
+        in.skipNBytes(1);
+        return in.readUnsignedShort();
     }
 
     @Test

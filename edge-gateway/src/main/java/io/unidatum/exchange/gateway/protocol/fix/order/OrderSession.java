@@ -56,6 +56,7 @@ final class OrderSession {
     private final OrdersInDoubt inDoubt;
     private final OpenLists lists;
     private final Changes changes = new Changes();
+    private final MassStatusQueue massStatus = new MassStatusQueue();
     private final RequestTimes times;
     private final FixConnectionWatch watch;
     private final UnreportedOrders unreported;
@@ -168,6 +169,10 @@ final class OrderSession {
 
     Changes changes() {
         return changes;
+    }
+
+    MassStatusQueue massStatus() {
+        return massStatus;
     }
 
     /** Starts the session. With cancel on disconnect, requests are queued until the logical connection is open. */
@@ -316,6 +321,7 @@ final class OrderSession {
                         : ReportWriter.of(execution, change.name(), before),
                 execution.position());
         unreported.onReported(order);
+        massStatus.onReported(order);
         if (!order.isOpen() && order.list().id() != 0) {
             final String ended = lists.onClosed(order.list(), order.orderId());
             if (ended != null) {

@@ -14,13 +14,11 @@ import quickfix.IncorrectTagValue;
 import quickfix.Message;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
-import quickfix.field.LastRptRequested;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.MassStatusReqType;
 import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
 import quickfix.field.Symbol;
-import quickfix.field.TotNumReports;
 
 /** Handles order status requests. */
 record OrderStatusRequests(Core core) {
@@ -75,34 +73,29 @@ record OrderStatusRequests(Core core) {
         }
         final String symbol = isAll ? null : message.getString(Symbol.FIELD);
         final Side side = message.isSetField(quickfix.field.Side.FIELD) ? OrderReader.side(message) : null;
-        final CompletableFuture<?> earlier = session.earlierOutcomes();
-        session.submit(number, () -> earlier.thenCompose(done -> openOrders(session, symbol)), (open, error) -> {
+        final MassStatus status = new MassStatus(session, core.answers(), number, request);
+        final CompletableFuture<?> outcomes = session.earlierOutcomes();
+        final CompletableFuture<?> earlier = session.massStatus().add(status).thenCompose(turn -> outcomes);
+        session.submit(number, () -> earlier.thenCompose(done -> openOrders(session, symbol, side)), (open, error) -> {
             if (error != null) {
-                session.respond(number, Responses.orderRejected(message, error));
-                return;
-            }
-            final List<OrderRecord> orders = open.stream()
-                    .filter(order -> side == null || order.side() == side)
-                    .toList();
-            for (int i = 0; i < orders.size(); i++) {
-                session.respond(number, counted(session.statusOf(orders.get(i)), request, orders.size(), i + 1));
-            }
-            if (orders.isEmpty()) {
-                session.respond(number, counted(Responses.orderRejected(message, NONE_OPEN), request, 0, 0));
+                status.respond(Responses.orderRejected(message, error));
+            } else if (open.isEmpty()) {
+                status.respond(status.counted(Responses.orderRejected(message, NONE_OPEN), 0, 0));
+            } else {
+                status.send(open);
             }
         });
     }
 
-    private static Message counted(final Message report, final String request, final int total, final int place) {
-        report.setString(MassStatusReqID.FIELD, request);
-        report.setInt(TotNumReports.FIELD, total);
-        report.setBoolean(LastRptRequested.FIELD, place == total);
-        return report;
-    }
-
-    private CompletableFuture<List<OrderRecord>> openOrders(final OrderSession session, final String symbol) {
+    private CompletableFuture<List<OrderRecord>> openOrders(
+            final OrderSession session, final String symbol, final Side side) {
         final OrderFilter filter = OrderFilter.open(
                 session.client().caller().account(), core.instruments().idOrAll(symbol), MAX_ORDERS);
-        return core.readModel().journalEnd().thenCompose(end -> core.readModel().allOpen(filter, end, core.readWait()));
+        return core.readModel()
+                .journalEnd()
+                .thenCompose(end -> core.readModel().allOpen(filter, end, core.readWait()))
+                .thenApply(open -> open.stream()
+                        .filter(order -> side == null || order.side() == side)
+                        .toList());
     }
 }

@@ -7,6 +7,7 @@ import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
 import io.unidatum.exchange.gateway.core.orders.GatewayRequestId;
+import io.unidatum.exchange.gateway.core.share.FairPool;
 import io.unidatum.exchange.gateway.protocol.rest.MountedApi;
 import io.unidatum.exchange.gateway.protocol.rest.Reply;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
@@ -88,13 +89,16 @@ public final class SpotApiEndpoint implements MountedApi {
                                     .left(signed.caller().account())
                                     .used()));
         }
-        return response.handle((json, failure) -> {
-            final Reply reply = failure == null ? new Reply(200, json, false, 0) : reply(Refusal.ofPartlyDone(failure));
-            if (inMicroseconds) {
-                Timestamp.inMicroseconds(reply.body());
-            }
-            return reply;
+        final CompletableFuture<Reply> reply = response.handle((json, failure) -> {
+            final Reply inMs = failure == null ? new Reply(200, json, false, 0) : reply(Refusal.ofPartlyDone(failure));
+            return inMicroseconds
+                    ? new Reply(inMs.status(), Timestamp.inMicroseconds(inMs.body()), false, inMs.retryAfterSeconds())
+                    : inMs;
         });
+        final long account = signed == null ? FairPool.PUBLIC : signed.caller().account();
+        return operation.sendsCommand()
+                ? reply
+                : reply.thenCompose(found -> found.serialiseIfLarge(core.answers(), account));
     }
 
     @Override

@@ -35,8 +35,8 @@ final class BestTopic extends LiveTopic {
 
     private ObjectNode best() {
         final ObjectNode json = Json.object().put("s", instrument().compactSymbol());
-        SpotMarketJson.putBest(json, market.book().bids(), "b", "B");
-        SpotMarketJson.putBest(json, market.book().asks(), "a", "A");
+        SpotMarketJson.putBest(json, market.book().bids().top(1), "b", "B");
+        SpotMarketJson.putBest(json, market.book().asks().top(1), "a", "A");
         return json;
     }
 

@@ -34,7 +34,6 @@ public final class ClientSocket extends ClientWebSocket {
         inMicroseconds = Timestamp.isMicroseconds(parameter(socket, "timeUnit"));
         socket.setWriteQueueMaxSize(QUEUE_BYTES);
         socket.pongHandler(data -> onActivity());
-        socket.exceptionHandler(ex -> close(POLICY_VIOLATION, "MESSAGE_NOT_ACCEPTED"));
         socket.closeHandler(done -> onClosed.run());
         listen((text, notBeforeMs) -> {
             onActivity();
@@ -64,7 +63,12 @@ public final class ClientSocket extends ClientWebSocket {
     }
 
     public void send(final ObjectNode json) {
-        send(Json.text(inMicroseconds ? Timestamp.inMicroseconds(json) : json));
+        send(textOf(json));
+    }
+
+    /** Serialises a message in the client's time unit. May be called from any thread. */
+    public String textOf(final ObjectNode json) {
+        return Json.text(inMicroseconds ? Timestamp.inMicroseconds(json) : json);
     }
 
     /** Whether the client wants times in microseconds. */

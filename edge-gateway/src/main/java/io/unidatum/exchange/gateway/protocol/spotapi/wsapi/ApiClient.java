@@ -6,6 +6,7 @@ import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.RequestTime;
+import io.unidatum.exchange.gateway.protocol.socket.WebSocketFrames;
 import io.unidatum.exchange.gateway.protocol.spotapi.Refusal;
 import io.unidatum.exchange.gateway.protocol.spotapi.Timestamp;
 import io.unidatum.exchange.gateway.protocol.spotapi.stream.ClientSocket;
@@ -141,10 +142,19 @@ final class ApiClient {
     }
 
     void respond(final RequestInfo request, final JsonNode result) {
+        socket.send(response(request, result));
+    }
+
+    /** Returns the frames of a response. May be called from any thread. */
+    byte[] encode(final RequestInfo request, final JsonNode result) {
+        return WebSocketFrames.text(socket.textOf(response(request, result)));
+    }
+
+    private ObjectNode response(final RequestInfo request, final JsonNode result) {
         final ObjectNode json = request.response(200);
         json.set("result", result);
         request.putLimits(json, core);
-        socket.send(json);
+        return json;
     }
 
     void refuse(final RequestInfo request, final Refusal refusal) {

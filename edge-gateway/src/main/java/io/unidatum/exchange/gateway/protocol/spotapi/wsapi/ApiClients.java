@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Json;
+import io.unidatum.exchange.gateway.api.LazyJson;
 import io.unidatum.exchange.gateway.core.Core;
 import io.unidatum.exchange.gateway.core.account.AccountFeed;
 import io.unidatum.exchange.gateway.core.auth.Access;
 import io.unidatum.exchange.gateway.core.auth.Caller;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
 import io.unidatum.exchange.gateway.core.orders.ConnectionOrder;
+import io.unidatum.exchange.gateway.core.share.FairPool;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operation;
 import io.unidatum.exchange.gateway.protocol.spotapi.Operations;
 import io.unidatum.exchange.gateway.protocol.spotapi.Parameters;
@@ -199,12 +201,40 @@ public final class ApiClients {
         }
         final RequestInfo counted =
                 operation.access() == Access.TRADE ? request.by(signed.caller().account()) : request;
-        response.whenCompleteAsync(
-                (result, failure) -> {
-                    finish(client, turn);
-                    onResponse(client, counted, result, failure);
-                },
-                loop);
+        if (operation.sendsCommand()) {
+            response.whenCompleteAsync(
+                    (result, failure) -> {
+                        finish(client, turn);
+                        onResponse(client, counted, result, failure);
+                    },
+                    loop);
+        } else {
+            respondToRead(
+                    client,
+                    counted,
+                    signed == null ? FairPool.PUBLIC : signed.caller().account(),
+                    response);
+        }
+    }
+
+    /** Encodes a large result off the event loop, in the turn of the account's firm. */
+    private void respondToRead(
+            final ApiClient client,
+            final RequestInfo request,
+            final long account,
+            final CompletableFuture<? extends JsonNode> response) {
+        response.thenCompose(result -> LazyJson.isLarge(result)
+                        ? core.answers().build(account, () -> client.encode(request, result))
+                        : CompletableFuture.completedFuture(client.encode(request, result)))
+                .whenCompleteAsync(
+                        (frames, failure) -> {
+                            if (failure == null) {
+                                client.socket().sendFrames(frames);
+                            } else {
+                                onFailure(client, request, failure);
+                            }
+                        },
+                        loop);
     }
 
     private Turn begin(final ApiClient client, final Operation operation) {
@@ -226,8 +256,12 @@ public final class ApiClients {
             final ApiClient client, final RequestInfo request, final JsonNode result, final Throwable failure) {
         if (failure == null) {
             client.respond(request, result);
-            return;
+        } else {
+            onFailure(client, request, failure);
         }
+    }
+
+    private static void onFailure(final ApiClient client, final RequestInfo request, final Throwable failure) {
         final Refusal refusal = Refusal.of(failure);
         if (refusal == null) {
             LOGGER.error("event=spot_api_request_failed", failure);

@@ -28,7 +28,8 @@ class CandleTopicTest {
     void shouldSendTheCloseOfEachCandleHoweverLateTheHistoryResponds() {
         final List<String> told = new ArrayList<>();
         final Markets markets = new Markets(null, Runnable::run);
-        final Core core = new Core(null, null, null, null, null, history(), null, markets, null, null, null, null);
+        final Core core =
+                new Core(null, null, null, null, null, history(), null, markets, null, null, null, null, null);
         final CandleTopic topic = new CandleTopic("", DEC_USD, CandleInterval.SECOND, core);
         topic.add(sent -> told.add(
                 sent.messages().get(0).text(false).replaceAll(".*\"t\":([0-9]+)000,.*\"x\":(\\w+).*", "$1 $2")));

@@ -1,0 +1,11 @@
+package io.unidatum.exchange.gateway.core.share;
+
+/** A kind of work in a {@link FairPool}. A firm has one queue for each kind, so that none waits for another. */
+public enum Lane {
+    /** Lists, pages, files and snapshots. */
+    READS,
+    /** What the response to a command, or a stream of a firm's events, may be waiting for. */
+    LOOKUPS,
+    /** The gateway's own work, which is never made to rest. */
+    GATEWAY
+}
