@@ -57,7 +57,8 @@ public final class ReportWriter {
      * Builds the report of an execution with session-specific client order ids.
      *
      * @param name the order's current ClOrdID, or that of the request that caused the execution.
-     * @param original the ClOrdID before that request, or null if the report is unsolicited.
+     * @param original the ClOrdID before that request, or null if the report is unsolicited. An order from another
+     *     API may have none, and FIX has no empty fields.
      */
     public static Message of(final Execution execution, final String name, final String original) {
         final OrderRecord order = execution.order();
@@ -65,7 +66,7 @@ public final class ReportWriter {
         report.setString(ExecID.FIELD, Long.toString(execution.position()));
         report.setChar(ExecType.FIELD, type(execution));
         FixValues.putTime(report, TransactTime.FIELD, execution.timeNs());
-        if (original != null) {
+        if (original != null && !original.isEmpty()) {
             report.setString(OrigClOrdID.FIELD, original);
         }
         if (execution.fill() == null) {
