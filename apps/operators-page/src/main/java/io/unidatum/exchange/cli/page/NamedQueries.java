@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
@@ -39,9 +38,9 @@ final class NamedQueries {
     private static final int TIMEOUT_MS = 5_000;
 
     private final Map<String, Statement> statements = new HashMap<>();
-    private final Supplier<DataSource> database;
+    private final DataSource database;
 
-    NamedQueries(final Supplier<DataSource> database) {
+    NamedQueries(final DataSource database) {
         this.database = database;
         STATEMENT
                 .matcher(AlarmRule.resource("records.sql"))
@@ -64,7 +63,7 @@ final class NamedQueries {
      */
     Map<String, List<Map<String, Object>>> query(
             final PageUser person, final List<String> names, final Map<String, Object> values) {
-        try (Connection connection = database.get().getConnection()) {
+        try (Connection connection = database.getConnection()) {
             connection.setNetworkTimeout(Runnable::run, 2 * TIMEOUT_MS);
             Sql.execute(connection, "SET statement_timeout = " + TIMEOUT_MS);
             final boolean hasPeopleSchema = Sql.is(connection, HAS_PEOPLE_SCHEMA);
@@ -88,7 +87,7 @@ final class NamedQueries {
     /** Returns the history that the public status page shows. */
     JsonNode status() {
         try {
-            return new StatusRecords(database.get()).history();
+            return new StatusRecords(database).history();
         } catch (final SQLException ex) {
             throw unusable(ex);
         }

@@ -41,7 +41,7 @@ final class OperatorsPage implements AutoCloseable {
         try {
             final PendingApprovals waiting = new PendingApprovals(folder.resolve("waiting.json"), audit, clock);
             final OrphanedSupportRequests orphans =
-                    new OrphanedSupportRequests(folder.resolve("former-support.json"), runner::database, audit);
+                    new OrphanedSupportRequests(folder.resolve("former-support.json"), runner.database(), audit);
             final OperatorAccess access =
                     new OperatorAccess(file, sessions, waiting, orphans, new InvitationNotices(folder), audit, clock);
             final LoginService logins = new LoginService(

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
@@ -22,14 +21,13 @@ final class OrphanedSupportRequests {
             UPDATE people.support_request SET ended_at = now(), result = 'its author has lost the role', email = NULL
             WHERE ended_at IS NULL AND asked_by = ANY (?)
             RETURNING format('support request %s of %s for account %s', request_id, asked_by, account)""";
-    private static final int TIMEOUT_MS = 10_000;
 
     private final Set<String> authors = new TreeSet<>();
     private final JsonFile<String[]> file;
-    private final Supplier<DataSource> database;
+    private final DataSource database;
     private final AuditLog audit;
 
-    OrphanedSupportRequests(final Path path, final Supplier<DataSource> database, final AuditLog audit) {
+    OrphanedSupportRequests(final Path path, final DataSource database, final AuditLog audit) {
         this.database = database;
         this.audit = audit;
         file = new JsonFile<>(path, String[].class);
@@ -49,8 +47,7 @@ final class OrphanedSupportRequests {
         if (names.isEmpty()) {
             return;
         }
-        try (Connection connection = database.get().getConnection()) {
-            connection.setNetworkTimeout(Runnable::run, TIMEOUT_MS);
+        try (Connection connection = database.getConnection()) {
             if (Sql.is(connection, NamedQueries.HAS_PEOPLE_SCHEMA)) {
                 final Object array = names.toArray(String[]::new);
                 Sql.list(connection, REJECT, row -> row.getString(1), array)

@@ -40,8 +40,8 @@ final class PageRoutes {
         this.audit = audit;
         this.overview = overview;
         auditPages = new AuditService(audit);
-        queries = new NamedQueries(runner::database);
-        revenue = new RevenueService(runner::database);
+        queries = new NamedQueries(runner.database());
+        revenue = new RevenueService(runner.database());
         customers = new CustomerService(runner, queries, audit);
     }
 

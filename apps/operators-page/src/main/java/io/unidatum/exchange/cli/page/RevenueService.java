@@ -18,20 +18,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** Serves the revenue report, and the fees that wait to be collected. Thread safe. */
 final class RevenueService {
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(2);
-    private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_SHOWN_ROWS = 300;
     private static final String BEHIND = "Some trades are not added up yet, so the latest figures are incomplete.";
 
-    private final Supplier<DataSource> database;
+    private final DataSource database;
 
-    RevenueService(final Supplier<DataSource> database) {
+    RevenueService(final DataSource database) {
         this.database = database;
     }
 
@@ -113,9 +111,7 @@ final class RevenueService {
     }
 
     private <T> T query(final Query<T> query) {
-        try (Connection connection = database.get().getConnection()) {
-            connection.setNetworkTimeout(Runnable::run, 2 * TIMEOUT_MS);
-            Sql.execute(connection, "SET statement_timeout = " + TIMEOUT_MS);
+        try (Connection connection = database.getConnection()) {
             // While the primary is down, a standby can still show the sums as they were.
             final boolean isStandby = Sql.is(connection, "SELECT pg_is_in_recovery()");
             return query.read(connection, !isStandby && RevenueSums.catchUp(connection, CATCH_UP_LIMIT));

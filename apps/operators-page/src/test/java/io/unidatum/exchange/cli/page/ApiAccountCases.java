@@ -56,6 +56,20 @@ abstract class ApiAccountCases extends ApiCases {
     }
 
     @Test
+    void shouldQueryOverConnectionsThatStayOpen() throws Exception {
+        final String lastQuery = """
+                SELECT coalesce(max(extract(epoch FROM query_start) * 1e6), 0)::bigint FROM pg_stat_activity
+                WHERE datname = current_database() AND application_name = 'exchange-checks'""";
+        final Operator pam = Operator.enrol("pam", OperatorRole.SUPPORT);
+
+        for (final String page : List.of("search?find=1001", "checks", "revenue", "status")) {
+            final long before = exchange.number(lastQuery);
+            pam.get(page);
+            assertThat(exchange.number(lastQuery)).as(page).isGreaterThan(before);
+        }
+    }
+
+    @Test
     @Slow
     void shouldCloseAnAccountWithDustAndFlagMoneyThatReachesIt() throws Exception {
         final Operator kim = Operator.enrol("kim", OperatorRole.SUPPORT, OperatorRole.TREASURY);

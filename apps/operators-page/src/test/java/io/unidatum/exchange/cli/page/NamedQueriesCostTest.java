@@ -31,7 +31,7 @@ class NamedQueriesCostTest {
         "archived,0"
     })
     void shouldReadAboutOnePage(final String list, final int rows) throws SQLException {
-        final NamedQueries queries = new NamedQueries(() -> null);
+        final NamedQueries queries = new NamedQueries(null);
         final Map<String, Object> values = Map.of("account", GeneratedLedger.BUSY_ACCOUNT, "before", Long.MAX_VALUE);
         try (Connection connection = BusyLedger.connect()) {
             final long read = RowsRead.by(connection, () -> assertThat(queries.run(connection, list, values))
@@ -49,7 +49,7 @@ class NamedQueriesCostTest {
                 "SELECT order_id FROM orders WHERE account_id = 1000 AND order_id < ? ORDER BY 1 DESC LIMIT 51";
         final Map<String, Object> values = Map.of("account", GeneratedLedger.BUSY_ACCOUNT, "before", before);
         try (Connection connection = BusyLedger.connect()) {
-            assertThat(new NamedQueries(() -> null).run(connection, "orders", values))
+            assertThat(new NamedQueries(null).run(connection, "orders", values))
                     .extracting(row -> row.get("id"))
                     .containsExactlyElementsOf(Sql.list(connection, plain, row -> row.getString(1), before));
         }
@@ -59,7 +59,7 @@ class NamedQueriesCostTest {
     void shouldListEveryFillOfManyPartitions() throws SQLException {
         final String plain =
                 "SELECT trade_id FROM trades WHERE maker_account = 1000 AND trade_id < ? ORDER BY 1 DESC LIMIT 51";
-        final NamedQueries queries = new NamedQueries(() -> null);
+        final NamedQueries queries = new NamedQueries(null);
         try (Connection connection = LongLedger.connect()) {
             for (long before = 2_000; before > 0; before -= 45) {
                 final Map<String, Object> values = Map.of("account", GeneratedLedger.BUSY_ACCOUNT, "before", before);
@@ -78,7 +78,7 @@ class NamedQueriesCostTest {
         try (Connection connection = LongLedger.connect()) {
             connection.setAutoCommit(false);
 
-            assertThat(new NamedQueries(() -> null).run(connection, "fills", values))
+            assertThat(new NamedQueries(null).run(connection, "fills", values))
                     .hasSize(51);
             assertThat(LongLedger.lockedPartitions(connection)).isNotEmpty().hasSizeLessThanOrEqualTo(5);
         }

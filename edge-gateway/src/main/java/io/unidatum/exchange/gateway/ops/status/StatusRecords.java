@@ -27,7 +27,9 @@ public record StatusRecords(DataSource database) {
     public JsonNode history() throws SQLException {
         try (InputStream query = StatusRecords.class.getResourceAsStream("history.sql");
                 Connection connection = database.getConnection()) {
-            Sql.execute(connection, SESSION);
+            // The connection may be a pool's, whose next user needs durable commits. Closing it ends the settings.
+            connection.setAutoCommit(false);
+            Sql.execute(connection, SESSION.replace("SET ", "SET LOCAL "));
             final String sql = new String(query.readAllBytes(), StandardCharsets.UTF_8);
             return Json.parseTrusted(Sql.find(connection, sql, row -> row.getBytes(1)));
         } catch (final IOException ex) {

@@ -8,7 +8,7 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /** A data source that supports only {@link #getConnection()}. */
-abstract class ConnectionSource implements DataSource {
+public abstract class ConnectionSource implements DataSource {
     @Override
     public Connection getConnection(final String user, final String password) throws SQLException {
         throw new SQLFeatureNotSupportedException("user and password are among the properties");

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
+import org.agrona.CloseHelper;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,7 +40,7 @@ import picocli.CommandLine.ParseResult;
 
 /**
  * Runs {@code exchange admin} actions in a long-running process, sharing one cluster session and one source of the
- * state. Thread safe.
+ * state. It also has the pool for that process's queries. Thread safe.
  */
 public final class AdminRunner implements AutoCloseable {
     /** The form value that carries the content of an action's file, compressed by gzip and in Base64. */
@@ -55,6 +56,7 @@ public final class AdminRunner implements AutoCloseable {
     private final ChecksAction checks;
     private final OperatorClient client;
     private final StateSource state;
+    private final PagePool database;
     private volatile ImportProgress importProgress = ImportProgress.IDLE;
 
     /** Creates the runner, which connects in the background once the cluster is reachable. */
@@ -69,6 +71,7 @@ public final class AdminRunner implements AutoCloseable {
                 parse(words("checks", Map.of()), new StringWriter()).userObject();
         client = OperatorClient.open(key, members, ownHost);
         state = StateSource.forPage(members, key, () -> client.status().lastSequence());
+        database = new PagePool(checks::database);
     }
 
     /**
@@ -174,19 +177,19 @@ public final class AdminRunner implements AutoCloseable {
         return state;
     }
 
-    /** Returns a PostgreSQL data source configured from this process's settings. */
+    /** Returns a pool of PostgreSQL connections, whose statements time out after 15 s. */
     public DataSource database() {
-        return checks.database();
+        return database;
     }
 
     /** Returns the customers and deposits awaiting a screening decision, and all open withdrawals. */
     public List<ScreeningStatus> checks() {
-        return checks.checks();
+        return checks.checks(database);
     }
 
     /** Returns the items that custody is holding for an operator's decision. */
     public List<HeldDecisions.Entry> held() {
-        return checks.held();
+        return checks.held(database);
     }
 
     /** Returns the status of the cluster session. */
@@ -284,6 +287,6 @@ public final class AdminRunner implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        CloseHelper.closeAll(database, client);
     }
 }

@@ -109,16 +109,16 @@ public final class ChecksAction extends AdminAction implements UsesRunningSettin
                 .orElse("");
     }
 
-    public List<ScreeningStatus> checks() {
+    public List<ScreeningStatus> checks(final DataSource database) {
         try {
-            return records().list();
+            return new CheckRecords(database).list();
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
         }
     }
 
-    public List<HeldDecisions.Entry> held() {
-        try (Connection connection = database().getConnection()) {
+    public List<HeldDecisions.Entry> held(final DataSource database) {
+        try (Connection connection = database.getConnection()) {
             return HeldDecisions.list(connection);
         } catch (final SQLException ex) {
             throw postgres.unusable(ex);
@@ -138,7 +138,7 @@ public final class ChecksAction extends AdminAction implements UsesRunningSettin
         try {
             if (what == null) {
                 final Table table = new Table(out(), "WHAT -10, WHICH -30, STATE -9, BY -10, ABOUT");
-                checks().forEach(check ->
+                checks(database()).forEach(check ->
                         table.row(check.what(), check.which(), check.state(), check.by(), check.about()));
             } else if (which == null || verdict == null || !what.matches("customer|deposit|withdrawal")) {
                 throw new UserError("name a customer, a deposit or a withdrawal, and --accept or --refuse: see --help");
