@@ -36,7 +36,7 @@ class CompatibilityTest(unittest.TestCase):
             with mock.patch.object(AsyncClient, "request", return_value=page):
                 self.assertEqual(asyncio.run(AsyncClient(url).list_fills()), page)
 
-    def test_imports_without_httpx(self) -> None:
-        program = "import sys; sys.modules['httpx'] = None; from unidatum import *; import unidatum.session"
+    def test_imports_without_aiohttp(self) -> None:
+        program = "import sys; sys.modules['aiohttp'] = None; from unidatum import *; import unidatum.session"
         result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=120)
         self.assertEqual(result.returncode, 0, result.stderr)

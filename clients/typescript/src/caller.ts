@@ -37,17 +37,21 @@ type Arguments = Record<string, unknown>;
 export class Caller extends Session {
   async call<T>(operation: Operation, passed: Arguments | string, options?: CallOptions): Promise<T> {
     const values = checked(operation, passed);
-    const at = (place: string) => operation.fields.filter((field) => field.in === place);
-    const present = (place: string) => at(place).filter(({ key }) => values[key] != null);
-    const texts = (place: string) => Object.fromEntries(present(place).map(({ key, name }) => [name, toText(values[key], key)]));
+    const texts: Record<string, Record<string, string>> = { path: {}, query: {}, header: {} };
+    let body: Arguments | undefined;
+    for (const { key, name, in: place } of operation.fields) {
+      if (place === "body") body ??= {};
+      if (values[key] == null) continue;
+      if (place === "body") body![key] = values[key];
+      else texts[place][name] = toText(values[key], key);
+    }
     const path = operation.path.replace(/{(\w+)}/g, (_, name: string) => {
-      const value = texts("path")[name] ?? "";
+      const value = texts.path[name] ?? "";
       // Without its id, cancelling one order would be cancelling many.
       if (/^\.{0,2}$/.test(value)) throw new ExchangeError("INVALID_PARAMETER", `${name} is missing`);
       return encodeURIComponent(value);
     });
-    const query = String(new URLSearchParams(texts("query")));
-    const body = at("body").length > 0 ? Object.fromEntries(present("body").map(({ key }) => [key, values[key]])) : undefined;
+    const query = Object.keys(texts.query).length > 0 && String(new URLSearchParams(texts.query));
     const target = query ? `${path}?${query}` : path;
     const all = {
       ...options,
@@ -55,7 +59,7 @@ export class Caller extends Session {
       placesOrders: operation.placesOrders,
       readsOwnWrites: "min_sequence" in operation.input.properties && values.min_sequence == null,
     };
-    const send = () => this.request<T>(operation.method, target, body, texts("header"), operation.repeatable, all);
+    const send = () => this.request<T>(operation.method, target, body, texts.header, operation.repeatable, all);
     // An asynchronous context slows every promise of the process, so only an override gets one.
     return this.request === PLAIN_REQUEST ? send() : applying(operation.method, path, all, send);
   }

@@ -1,11 +1,15 @@
 // Gives orders ids by which they can be looked up when a response is lost.
-import { randomBytes } from "node:crypto";
+import { randomUUID } from "node:crypto";
 
 const GENERATED_KEY = /^sdk-[\da-f]{28}$/;
 
 type Body = { op?: string; client_order_id?: string; orders?: Body[] };
 
-export const newKey = (): string => `sdk-${randomBytes(14).toString("hex")}`;
+/** Node.js draws the randomness of UUIDs in bulk, so they cost far less than randomBytes. These digits are all random. */
+export function newKey(): string {
+  const id = randomUUID();
+  return `sdk-${id.slice(0, 8)}${id.slice(9, 13)}${id.slice(24)}${randomUUID().slice(0, 4)}`;
+}
 
 /** Derives the ids from the idempotency key, so that a call repeated with an error's key is the same request. */
 export function withClientIds(body: Body, key: string): Body {

@@ -50,6 +50,10 @@ export class Effect {
     return this.reducesRisk && this.#sets.length === 0;
   }
 
+  get endsAnything(): boolean {
+    return this.#ends.length > 0;
+  }
+
   /** Whether the earlier request would undo this one if it arrived later. */
   ends(earlier: Effect): boolean {
     return this.#ends.some((ended) => earlier.#sets.includes(ended));

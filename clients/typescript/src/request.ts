@@ -40,7 +40,8 @@ export class Request {
   readonly method: string;
   readonly path: string;
   readonly text?: string;
-  readonly headers: Headers;
+  /** The names are in lower case. */
+  readonly headers: Record<string, string> = {};
   readonly changes: boolean;
   readonly effect: Effect;
   /** When the call was made. */
@@ -60,33 +61,38 @@ export class Request {
     this.method = method;
     this.path = path;
     this.changes = method !== "GET" && !options.readOnly;
-    this.headers = new Headers(headers);
-    if (!this.headers.has("X-Request-Id")) this.headers.set("X-Request-Id", randomUUID());
-    if (this.changes && !this.headers.has("Idempotency-Key")) this.headers.set("Idempotency-Key", newKey());
+    // The exchange checks the signature against the trimmed value.
+    for (const [name, value] of Object.entries(headers)) this.headers[name.toLowerCase()] = String(value).trim();
+    this.headers["x-request-id"] ??= randomUUID();
+    if (this.changes) this.headers["idempotency-key"] ??= newKey();
     // As plain JSON first, since an order may be an object with its own toJSON.
-    const sent = body && options.placesOrders ? withClientIds(JSON.parse(toJson(body)), this.idempotencyKey!) : body;
-    this.text = sent && toJson(sent);
-    this.effect = new Effect(method, path, JSON.parse(this.text ?? "{}") ?? {});
-    this.#clientOrderIds = clientIdsOf(sent ?? {});
+    this.text = body && toJson(body);
+    let fields = JSON.parse(this.text ?? "{}") ?? {};
+    if (body && options.placesOrders) {
+      fields = withClientIds(fields, this.idempotencyKey!);
+      this.text = JSON.stringify(fields);
+    }
+    this.effect = new Effect(method, path, fields);
+    this.#clientOrderIds = clientIdsOf(fields);
     this.#repeatable = repeatable;
   }
 
   get idempotencyKey(): string | undefined {
-    return this.headers.get("Idempotency-Key") ?? undefined;
+    return this.headers["idempotency-key"];
   }
 
   get canFill(): boolean {
     return ["POST", "PUT"].includes(this.method) && /^\/api\/v1\/(orders|quotes)/.test(this.path) && !this.effect.reducesRisk;
   }
 
-  /** Whether the earlier request is a cancel that would end this one's orders if it, or its retry, came later. */
-  waitsFor(earlier: Request): boolean {
-    return earlier.effect.isCancel && earlier.effect.ends(this.effect);
+  /** Whether an earlier cancel would end this request's orders if it, or its retry, came later. */
+  waitsFor(cancel: Request): boolean {
+    return cancel.effect.ends(this.effect);
   }
 
   /** Makes this a new request with the same content, which the exchange executes again. */
   renew(): void {
-    this.headers.set("Idempotency-Key", newKey());
+    this.headers["idempotency-key"] = newKey();
     this.asked = this.stamped = new Moment();
     this.inDoubt = false;
     this.#attempts = 0;
@@ -148,7 +154,7 @@ export class Request {
   }
 
   #identify(error: ExchangeError): ExchangeError {
-    error.requestId ??= this.headers.get("X-Request-Id")!;
+    error.requestId ??= this.headers["x-request-id"];
     error.idempotencyKey = this.idempotencyKey;
     error.clientOrderIds = this.#clientOrderIds;
     return error;

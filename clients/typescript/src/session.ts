@@ -3,10 +3,10 @@ import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { ExchangeClock, Moment, TIME_PATH, VALID_MS } from "./clock.ts";
 import { ExchangeError, EXPIRED, isSuperseded, STALE, SUPERSEDED } from "./errors.ts";
-import { transmit } from "./http.ts";
+import { type Address, addressOf, transmit } from "./http.ts";
 import { optionsFor } from "./operation-options.ts";
 import { Request, type RequestOptions, type Response } from "./request.ts";
-import { following, sleep } from "./signals.ts";
+import { following, settleWithin, sharedController, sleep } from "./signals.ts";
 
 export { ExchangeError };
 
@@ -18,6 +18,8 @@ const MAX_LAG_MS = 5000;
 // How long a cancel waits for the responses to orders that it would cancel. HTTP does not keep connections in order.
 const MAX_CANCEL_WAIT_MS = 1000;
 const MAX_CLOCK_WAIT_MS = 2000;
+// Without a reason, each abort would create an exception with a stack trace.
+const ENDED = "the call has ended";
 
 /** The address, and the credentials if none are given, come from the environment. */
 export interface Options {
@@ -42,10 +44,6 @@ function credentialsOfEnvironment(): Options {
   }
 }
 
-/** Whether all attempts end in time. */
-const endsWithin = (attempts: Promise<unknown>[], ms: number, signal: AbortSignal): Promise<boolean> =>
-  Promise.race([Promise.allSettled(attempts).then(() => true), sleep(ms, signal).then(() => false)]);
-
 /** Without a key it acts for a test account of a development exchange. */
 export class Session {
   readonly url: string;
@@ -57,13 +55,16 @@ export class Session {
   sequence = 0;
   /** The logical connections that are open or superseded, by id. */
   protected readonly holders = new Map<string, { error?: Error }>();
-  /** The calls in progress, each with a promise of its end. */
-  readonly #requests = new Map<Request, Promise<void>>();
+  /** The calls in progress. */
+  readonly #requests = new Set<Request>();
+  /** The cancels among them, each with a promise of its end. An order's cost must not grow with the orders in flight. */
+  readonly #cancels = new Map<Request, Promise<void>>();
+  readonly #address: Address;
   readonly #clock = new ExchangeClock();
   readonly #secret: Buffer;
   readonly #retryForMs: number;
   readonly #holds = new Set<Promise<void>>();
-  #closer = new AbortController();
+  #closer = sharedController();
   #measuring?: Promise<unknown>;
   #sequenceRaisedAt = -Infinity;
   #lastAcknowledged = 0;
@@ -73,6 +74,7 @@ export class Session {
     if (!/^https?:\/\//.test(this.url) || !URL.canParse(this.url)) {
       throw new Error("the exchange's address must begin with http:// or https://");
     }
+    this.#address = addressOf(this.url);
     const given = options.key || options.secret || options.testAccount ? options : credentialsOfEnvironment();
     const secret = given.secret?.trim() ?? "";
     this.key = String(given.key ?? "").trim();
@@ -100,27 +102,31 @@ export class Session {
     options: RequestOptions = optionsFor(method, path),
   ): Promise<T> {
     const request = new Request(method, path, body, headers, repeatable, options);
-    const call = following(options.signal, this.closing);
+    // A signal is costly to create and to abort, so only a call that brings its own gets one.
+    const call = options.signal && following(options.signal, this.closing);
+    const signal = call?.signal ?? this.closing;
     const sending = this.#stopObsolete(request);
-    const cancels = [...this.#requests].filter(([earlier]) => request.waitsFor(earlier)).map(([, ended]) => ended);
+    const cancels = [...this.#cancels].filter(([cancel]) => request.waitsFor(cancel)).map(([, ended]) => ended);
     let onEnd = () => {};
-    this.#requests.set(request, new Promise((resolve) => (onEnd = resolve)));
+    this.#requests.add(request);
+    if (request.effect.isCancel) this.#cancels.set(request, new Promise((resolve) => (onEnd = resolve)));
     try {
-      if (cancels.length > 0) await endsWithin(cancels, VALID_MS, call.signal);
-      const isInOrder = sending.length === 0 || (await endsWithin(sending, MAX_CANCEL_WAIT_MS, call.signal));
-      if (request.canFill && this.#holds.size > 0) await Promise.all(this.#holds);
-      if (request.changes && !this.#clock.isTrusted) await this.#measureClock(call.signal);
-      call.signal.throwIfAborted();
-      let response = await this.#perform(request, options, call.signal);
+      if (cancels.length > 0) await settleWithin(cancels, VALID_MS, signal);
+      const isInOrder = sending.length === 0 || (await settleWithin(sending, MAX_CANCEL_WAIT_MS, signal));
+      if (this.#holds.size > 0 && request.canFill) await Promise.all(this.#holds);
+      if (request.changes && !this.#clock.isTrusted) await this.#measureClock(signal);
+      signal.throwIfAborted();
+      let response = await this.#perform(request, options, signal);
       if (request.wasTakenForLate(response)) {
-        await this.#measureClock(call.signal);
-        response = await this.#performAnew(request, response, options, call.signal);
+        await this.#measureClock(signal);
+        response = await this.#performAnew(request, response, options, signal);
       }
       if (isInOrder || !request.effect.isSweeping) return request.result(response) as T;
-      return request.result(await this.#cancelAgain(request, sending, response, options, call.signal)) as T;
+      return request.result(await this.#cancelAgain(request, sending, response, options, signal)) as T;
     } finally {
       this.#requests.delete(request);
-      call.abort();
+      this.#cancels.delete(request);
+      call?.abort(ENDED);
       onEnd();
     }
   }
@@ -128,7 +134,7 @@ export class Session {
   /** Ends the requests in flight and their retries. A later call connects again. */
   async close(): Promise<void> {
     this.#closer.abort();
-    this.#closer = new AbortController();
+    this.#closer = sharedController();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -147,14 +153,15 @@ export class Session {
 
   /** Ends the retries that would undo a request, and returns their attempts that are on the way. */
   #stopObsolete(request: Request): Promise<unknown>[] {
-    const obsolete = [...this.#requests.keys()].filter((earlier) => request.effect.ends(earlier.effect));
+    if (!request.effect.endsAnything) return [];
+    const obsolete = [...this.#requests].filter((earlier) => request.effect.ends(earlier.effect));
     for (const earlier of obsolete) earlier.isObsolete = true;
     return obsolete.flatMap((earlier) => earlier.sending ?? []);
   }
 
   /** Repeats a cancel once the attempts that it may have overtaken have ended. */
   async #cancelAgain(request: Request, overtaken: Promise<unknown>[], first: Response, options: RequestOptions, signal: AbortSignal): Promise<Response> {
-    const hasEnded = await endsWithin(overtaken, this.timeoutMs, signal);
+    const hasEnded = await settleWithin(overtaken, this.timeoutMs, signal);
     if (request.isObsolete) return first;
     if (!hasEnded || signal.aborted) throw new ExchangeError("IN_DOUBT", "this took effect, but an earlier request may undo it: send it again", 504);
     return this.#performAnew(request, first, options, signal);
@@ -169,7 +176,7 @@ export class Session {
 
   #checkStillWanted(request: Request): void {
     if (request.isObsolete) throw new ExchangeError("PASSED_OVER", "a later cancel of this client came first, so this was not sent", 503);
-    if (isSuperseded(this.holders.get(request.headers.get("X-Connection-Id") ?? "")?.error) && !request.effect.reducesRisk) {
+    if (isSuperseded(this.holders.get(request.headers["x-connection-id"])?.error) && !request.effect.reducesRisk) {
       throw new ExchangeError(SUPERSEDED, "another session has taken over this connection, so this was not sent", 409);
     }
   }
@@ -214,7 +221,7 @@ export class Session {
     this.#measuring ??= this.#attempt(new Request("GET", TIME_PATH), 0, this.closing, Math.min(this.timeoutMs, MAX_CLOCK_WAIT_MS))
       .catch(() => undefined)
       .finally(() => (this.#measuring = undefined));
-    await endsWithin([this.#measuring], MAX_CLOCK_WAIT_MS, signal);
+    await settleWithin([this.#measuring], MAX_CLOCK_WAIT_MS, signal);
   }
 
   #acknowledge(sequence: number): void {
@@ -238,16 +245,16 @@ export class Session {
     const timestamp = String(this.#clock.timestamp(request.changes ? request.stamped : sent));
     const { method, headers, text: body, idempotencyKey } = request;
     const path = minSequence ? `${request.path}${request.path.includes("?") ? "&" : "?"}min_sequence=${minSequence}` : request.path;
-    if (body) headers.set("Content-Type", "application/json");
+    if (body) headers["content-type"] = "application/json";
     if (this.key) {
-      headers.set("X-API-Key", this.key);
-      headers.set("X-Timestamp", timestamp);
-      headers.set("X-Signature", this.sign([timestamp, method, path, ...(idempotencyKey ? [idempotencyKey] : []), body ?? ""].join("\n")));
+      headers["x-api-key"] = this.key;
+      headers["x-timestamp"] = timestamp;
+      headers["x-signature"] = this.sign([timestamp, method, path, ...(idempotencyKey ? [idempotencyKey] : []), body ?? ""].join("\n"));
     } else {
-      if (this.testAccount) headers.set("X-Test-Account", this.testAccount);
-      if (request.changes) headers.set("X-Client-Time", timestamp);
+      if (this.testAccount) headers["x-test-account"] = this.testAccount;
+      if (request.changes) headers["x-client-time"] = timestamp;
     }
-    const response = await transmit(this.url, path, { method, headers, body, signal }, timeoutMs);
+    const response = await transmit(this.#address, { method, path, headers, body }, signal, timeoutMs);
     if (path === TIME_PATH && response.timestamp) this.#clock.observe(response.timestamp, sent);
     return response;
   }

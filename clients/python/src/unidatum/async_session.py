@@ -1,19 +1,18 @@
 """A session for asyncio."""
 
 import asyncio
-import ssl
 import weakref
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Protocol, Self
 
-from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
+from .base_session import BaseSession, Response
 from .errors import ExchangeError
 from .operation_options import options_for
 from .request import Request
 
-# It is imported on first use, so that Client works where httpx is not installed.
+# It is imported on first use, so that Client works where aiohttp is not installed.
 if TYPE_CHECKING:
-    import httpx
+    from .async_transport import AsyncTransport
 
 MAX_CONNECTIONS = 100
 # Only requests that reduce risk may use these.
@@ -27,8 +26,7 @@ class Closeable(Protocol):
 class AsyncSession(BaseSession):
     """The tasks of one event loop may share one. Cancelling a task ends the retries of its request."""
 
-    _http: "httpx.AsyncHTTPTransport | None"
-    _loop: asyncio.AbstractEventLoop | None
+    _http: "AsyncTransport | None"
     _connections: asyncio.Semaphore
     _resources: weakref.WeakSet[Closeable]
     _starting_streams: set[asyncio.Task[None]]
@@ -62,10 +60,10 @@ class AsyncSession(BaseSession):
         if request.effect.reduces_risk:
             return await super()._attempt(request, min_sequence)
         # Requests wait here rather than in the transport's pool, where a later cancel could not stop them.
-        self._transport()
+        await self._transport()
         connections = self._connections
         try:
-            async with asyncio.timeout(self.timeout):
+            async with asyncio.timeout(self.timeout if connections.locked() else None):
                 await connections.acquire()
         except TimeoutError as cause:
             raise ExchangeError("UNREACHABLE", f"all connections to {self.url} are busy") from cause
@@ -79,7 +77,7 @@ class AsyncSession(BaseSession):
         self._times_closed += 1
         await asyncio.gather(*(resource.aclose() for resource in list(self._resources)))
         http, self._http = self._http, None
-        if http and self._loop is asyncio.get_running_loop():
+        if http and http.serves_running_loop:
             await http.aclose()
 
     close = aclose
@@ -92,7 +90,7 @@ class AsyncSession(BaseSession):
 
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
-        self._http = self._loop = None
+        self._http = None
         self._resources = weakref.WeakSet()
         self._starting_streams = set()
 
@@ -100,29 +98,15 @@ class AsyncSession(BaseSession):
         await asyncio.sleep(seconds)
 
     async def _transmit(self, method: str, path: str, body: bytes | None, headers: dict[str, str]) -> Response:
-        import httpx
+        transport = await self._transport()
+        return await transport.transmit(method, path, body, headers, self.timeout)
 
-        timeouts = {"timeout": httpx.Timeout(self.timeout).as_dict()}
-        request = httpx.Request(method, self.url + path, content=body, headers=headers, extensions=timeouts)
-        try:
-            response = await self._transport().handle_async_request(request)
-            try:
-                return Response(response.status_code, dict(response.headers), await response.aread())
-            finally:
-                await response.aclose()
-        except (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout, httpx.ProxyError) as cause:
-            raise ExchangeError("UNREACHABLE", f"cannot connect to {self.url}: {cause!r}") from cause
-        except (httpx.RequestError, OSError) as cause:
-            raise ExchangeError("UNREACHABLE", f"no response from {self.url}: {cause!r}", 504) from cause
-
-    def _transport(self) -> "httpx.AsyncHTTPTransport":
-        import httpx
-
+    async def _transport(self) -> "AsyncTransport":
         # Connections belong to their event loop, and each asyncio.run() has a new one.
-        if self._http is None or self._loop is not asyncio.get_running_loop():
+        if self._http is None or not self._http.serves_running_loop:
+            from .async_transport import AsyncTransport
+
             self._connections = asyncio.Semaphore(MAX_CONNECTIONS)
-            most = MAX_CONNECTIONS + RESERVED_CONNECTIONS
-            limits = httpx.Limits(max_connections=most, keepalive_expiry=MAX_IDLE_SECONDS)
-            self._http = httpx.AsyncHTTPTransport(verify=ssl.create_default_context(), limits=limits, proxy=self.proxy)
-            self._loop = asyncio.get_running_loop()
+            self._http = AsyncTransport(self.url, self.proxy, MAX_CONNECTIONS + RESERVED_CONNECTIONS)
+            await self._http.close_when_abandoned()
         return self._http

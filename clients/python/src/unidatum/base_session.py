@@ -67,7 +67,7 @@ class BaseSession(ABC):
         self.key, secret = str(key or "").strip(), (secret or "").strip()
         if (self.key or secret) and not re.fullmatch(r"[0-9]{1,20}:[0-9a-fA-F]{64}", f"{self.key}:{secret}"):
             raise ValueError("an API key is a number (EXCHANGE_KEY) with a secret of 64 hex digits (EXCHANGE_SECRET)")
-        self._secret = bytes.fromhex(secret)
+        self._keyed = hmac.new(bytes.fromhex(secret), digestmod=hashlib.sha256)
         self.test_account = str(test_account) if test_account else None
         self.timeout, self.reconnect_for = timeout, reconnect_for
         self._retry_for = min(retry_for, MAX_RETRY_SECONDS)
@@ -82,7 +82,10 @@ class BaseSession(ABC):
         _sessions.add(self)
 
     def sign(self, text: str) -> str:
-        return hmac.new(self._secret, text.encode(), hashlib.sha256).hexdigest()
+        # A copy costs less than keying a new one.
+        signature = self._keyed.copy()
+        signature.update(text.encode())
+        return signature.hexdigest()
 
     @abstractmethod
     async def call_request(self, *arguments: Any) -> Any:
@@ -90,15 +93,15 @@ class BaseSession(ABC):
 
     async def _perform(self, request: Request) -> Any:
         with self._lock:
-            obsolete = [earlier for earlier in list(self._requests) if request.effect.ends(earlier.effect)]
-            for earlier in obsolete:
-                earlier.is_obsolete = True
-            cancels = [earlier for earlier in list(self._requests) if request.waits_for(earlier)]
+            obsolete = self._stop_obsolete(request)
+            cancels = [cancel for cancel in list(self._cancels) if request.waits_for(cancel) and self._can_end(cancel)]
             self._requests.add(request)
+            if request.effect.is_cancel:
+                self._cancels.add(request)
         try:
-            cancels = [cancel for cancel in cancels if self._can_end(cancel)]
-            await self._wait_until(lambda: request.is_obsolete or self._requests.isdisjoint(cancels), VALID_SECONDS)
-            is_in_order = await self._await_attempts(obsolete, MAX_CANCEL_WAIT_SECONDS)
+            if cancels:
+                await self._wait_until(lambda: request.is_obsolete or self._cancels.isdisjoint(cancels), VALID_SECONDS)
+            is_in_order = not obsolete or await self._await_attempts(obsolete, MAX_CANCEL_WAIT_SECONDS)
             response = await self._repeat(request)
             if request.was_taken_for_late(response):
                 self._clock.distrust()
@@ -110,6 +113,16 @@ class BaseSession(ABC):
         finally:
             with self._lock:
                 self._requests.discard(request)
+                self._cancels.discard(request)
+
+    def _stop_obsolete(self, request: Request) -> list[Request]:
+        """Ends the retries of the requests that would undo this one, and returns those requests."""
+        if not request.effect.ends_anything:
+            return []
+        obsolete = [earlier for earlier in list(self._requests) if request.effect.ends(earlier.effect)]
+        for earlier in obsolete:
+            earlier.is_obsolete = True
+        return obsolete
 
     def _can_end(self, request: Request) -> bool:
         """Whether an earlier request can end while the caller waits for it."""
@@ -209,6 +222,8 @@ class BaseSession(ABC):
         self._lock = threading.RLock()
         self._measuring = threading.Lock()
         self._requests: set[Request] = set()
+        self._cancels: set[Request] = set()
+        """The cancels among the requests, so that an order's cost does not grow with the orders in flight."""
         self.holders: dict[str, Holder] = {}
         """For the SDK's own modules: the logical connections that are open or superseded, by id."""
 

@@ -7,8 +7,10 @@ from typing import Any
 GENERATED_KEY = re.compile("sdk-[0-9a-f]{28}")
 
 
-def new_key() -> str:
-    return f"sdk-{secrets.token_hex(14)}"
+def new_request_id_and_key() -> tuple[str, str]:
+    """Both come from one system call, since each call is a switch of threads in a busy program."""
+    digits = secrets.token_hex(30)
+    return digits[:32], f"sdk-{digits[32:]}"
 
 
 def assign(body: dict[str, Any], key: str) -> None:

@@ -1,6 +1,7 @@
 """What a request does to an account's risk, and which earlier requests it makes obsolete."""
 
 import re
+from functools import lru_cache
 from typing import Any
 from urllib.parse import parse_qsl, unquote
 
@@ -12,6 +13,7 @@ WITHDRAWALS = "/api/v1/account/withdrawals/"
 
 # Labels such as "order ETHUSD buy" describe what a request sets up. A cancel names the label of what it ends.
 ANY_ORDER = "order"
+MAX_CACHED_LABELS = 1024
 
 
 class Effect:
@@ -22,7 +24,7 @@ class Effect:
         self._sets: set[str] = set()
         self._ends: set[str] = set()
         path, _, query = target.partition("?")
-        parameters = dict(parse_qsl(query))
+        parameters = dict(parse_qsl(query)) if query else {}
         if path.startswith(QUOTES) and method in ("PUT", "DELETE"):
             self._read_quotes(_market(unquote(path.removeprefix(QUOTES))), body)
         elif path.startswith(ORDERS) and method == "DELETE":
@@ -45,6 +47,10 @@ class Effect:
     def is_cancel(self) -> bool:
         """Whether it only ends things, so that the exchange executes it however late it comes."""
         return self.reduces_risk and not self._sets
+
+    @property
+    def ends_anything(self) -> bool:
+        return bool(self._ends)
 
     def ends(self, earlier: "Effect") -> bool:
         """Whether the earlier request would undo this one if it arrived later."""
@@ -76,7 +82,7 @@ class Effect:
             if operation == "cancel":
                 self._ends |= ids
             elif operation != "amend":
-                self._sets |= ids | _labels(_market(str(entry.get("symbol"))), str(entry.get("side")))
+                self._sets |= ids | _labels(str(entry.get("symbol")), str(entry.get("side")))
 
 
 def _market(symbol: str) -> str:
@@ -88,5 +94,6 @@ def _label(market: str, side: str) -> str:
     return f"order {market} {side.lower()}" if market or side else ANY_ORDER
 
 
-def _labels(market: str, side: str) -> set[str]:
-    return {_label(one, other) for one in (market, "") for other in (side, "")}
+@lru_cache(MAX_CACHED_LABELS)
+def _labels(symbol: str, side: str) -> frozenset[str]:
+    return frozenset(_label(one, other) for one in (_market(symbol), "") for other in (side, ""))

@@ -3,7 +3,6 @@
 import json
 import random
 import threading
-import uuid
 from collections.abc import Callable, Mapping
 from typing import Any
 
@@ -46,9 +45,10 @@ class Request:
         self.reads_own_writes, self.is_wanted = reads_own_writes, is_wanted
         self.changes = method != "GET" and not read_only
         self.headers = {name.title(): as_text(value, name) for name, value in (headers or {}).items()}
-        self.headers.setdefault("X-Request-Id", uuid.uuid4().hex)
+        request_id, key = client_ids.new_request_id_and_key()
+        self.headers.setdefault("X-Request-Id", request_id)
         if self.changes:
-            self.headers.setdefault("Idempotency-Key", client_ids.new_key())
+            self.headers.setdefault("Idempotency-Key", key)
         fields = plain(body or {}, "body")
         if places_orders:
             client_ids.assign(fields, self.headers["Idempotency-Key"])
@@ -77,13 +77,13 @@ class Request:
             names = f"client_order_id {', '.join(map(str, filter(None, self._client_order_ids)))}; {names}"
         return f"check whether the request took effect before you send it again: {names}"
 
-    def waits_for(self, earlier: "Request") -> bool:
-        """Whether the earlier request is a cancel that would end this one's orders if it, or its retry, came later."""
-        return earlier.effect.is_cancel and earlier.effect.ends(self.effect)
+    def waits_for(self, cancel: "Request") -> bool:
+        """Whether an earlier cancel would end this request's orders if it, or its retry, came later."""
+        return cancel.effect.ends(self.effect)
 
     def renew(self) -> None:
         """Makes this a new request with the same content, which the exchange executes again."""
-        self.headers["Idempotency-Key"] = client_ids.new_key()
+        _, self.headers["Idempotency-Key"] = client_ids.new_request_id_and_key()
         self.asked = self.stamped = Moment()
         self._in_doubt, self._attempts = False, 0
 

@@ -1,6 +1,5 @@
 """A session whose calls block. Needs nothing but the standard library."""
 
-import base64
 import http.client
 import selectors
 import threading
@@ -8,14 +7,18 @@ import time
 import weakref
 from collections.abc import Mapping
 from typing import Any, Protocol, Self
-from urllib.parse import unquote, urlsplit
+from urllib.parse import urlsplit
 
 from . import blocking
 from .base_session import MAX_IDLE_SECONDS, BaseSession, Response
 from .dialer import HttpConnection, HttpsConnection
 from .errors import ExchangeError
 from .operation_options import options_for
+from .proxy import login_headers
 from .request import Request
+
+# These need one system call, where epoll and kqueue need four. Windows has no poll.
+OneShotSelector = getattr(selectors, "PollSelector", selectors.SelectSelector)
 
 
 class Closeable(Protocol):
@@ -89,13 +92,15 @@ class Session(BaseSession):
         return Response(response.status, {name.lower(): value for name, value in response.getheaders()}, content)
 
     def _idle_connection(self) -> http.client.HTTPConnection | None:
-        with self._lock:
-            while self._idle:
+        while True:
+            with self._lock:
+                if not self._idle:
+                    return None
                 connection, since = self._idle.pop()
-                if time.time() - since < MAX_IDLE_SECONDS and not _is_closed_by_peer(connection):
-                    return connection
-                connection.close()
-        return None
+            # Outside the lock, since a system call lets the other threads run, and they would all wait for the lock.
+            if time.time() - since < MAX_IDLE_SECONDS and not _is_closed_by_peer(connection):
+                return connection
+            connection.close()
 
     def _connect(self) -> http.client.HTTPConnection:
         address = urlsplit(self.url)
@@ -103,10 +108,8 @@ class Session(BaseSession):
         if self.proxy:
             kind = http.client.HTTPSConnection if address.scheme == "https" else http.client.HTTPConnection
             proxy = urlsplit(self.proxy)
-            login = base64.b64encode(unquote(f"{proxy.username}:{proxy.password or ''}").encode()).decode()
-            headers = {"Proxy-Authorization": f"Basic {login}"} if proxy.username else {}
             connection = kind(proxy.hostname or "", proxy.port or 80, timeout=self.timeout)
-            connection.set_tunnel(address.netloc, headers=headers)
+            connection.set_tunnel(address.netloc, headers=login_headers(self.proxy))
         elif address.scheme == "https":
             connection = HttpsConnection(address.netloc, timeout=self.timeout)
         else:
@@ -121,6 +124,6 @@ class Session(BaseSession):
 
 def _is_closed_by_peer(connection: http.client.HTTPConnection) -> bool:
     """An idle connection has nothing to read but its end."""
-    with selectors.DefaultSelector() as selector:
+    with OneShotSelector() as selector:
         selector.register(connection.sock, selectors.EVENT_READ)
         return bool(selector.select(0))

@@ -21,8 +21,10 @@ def plain(value: Any, name: str) -> Any:
     """Returns the value as JSON can hold it. Errors call it `name`."""
     if isinstance(value, Enum):
         return plain(value.value, name)
-    if value is None or isinstance(value, str | bool):
+    if value is None or isinstance(value, (str, bool)):
         return value
+    if isinstance(value, Mapping):
+        return {key: plain(item, key) for key, item in value.items()}
     if isinstance(value, Integral):
         return index(value)
     if isinstance(value, Decimal | Real):
@@ -32,8 +34,6 @@ def plain(value: Any, name: str) -> Any:
         return datetime.fromtimestamp(value.timestamp(), UTC).isoformat().replace("+00:00", "Z")
     if isinstance(value, date | UUID):
         return str(value)
-    if isinstance(value, Mapping):
-        return {key: plain(item, key) for key, item in value.items()}
     if hasattr(value, "tolist"):
         # NumPy's arrays and its bool. Going item by item keeps the digits of a float32.
         return plain(list(value) if getattr(value, "ndim", 0) else value.tolist(), name)
