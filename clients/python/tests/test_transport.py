@@ -14,6 +14,8 @@ from unidatum.effect import Effect
 
 Respond = Callable[[asyncio.StreamWriter], Awaitable[object]]
 IN_FLIGHT = 32
+# More turns of the event loop than a response needs to reach its caller.
+TURNS_PER_RESPONSE = 6
 
 
 async def reply(writer: asyncio.StreamWriter, status: str = "200 OK", header: str = "Server: test") -> None:
@@ -79,6 +81,24 @@ class TransportTest(unittest.IsolatedAsyncioTestCase):
         for body in None, {"text": "x" * 20_000_000}:
             with self.assertRaisesRegex(ExchangeError, "^(IN_DOUBT|UNREACHABLE)"):
                 await self.client.request("POST", "/", body)
+
+    async def test_ends_a_call_at_any_step_when_it_is_closed(self) -> None:
+        responded = asyncio.Event()
+
+        async def respond_in_part(writer: asyncio.StreamWriter) -> None:
+            writer.write(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{")
+            responded.set()
+
+        self.respond = respond_in_part
+        for turns in range(TURNS_PER_RESPONSE):
+            responded.clear()
+            call = asyncio.create_task(self.client.request("POST", "/"))
+            await responded.wait()
+            for _ in range(turns):
+                await asyncio.sleep(0)
+            await self.client.close()
+            with self.assertRaisesRegex(ExchangeError, "^IN_DOUBT"):
+                await asyncio.wait_for(call, 30)
 
     async def test_sends_orders_side_by_side_without_comparing_them(self) -> None:
         all_have_arrived = asyncio.Barrier(IN_FLIGHT)

@@ -28,6 +28,7 @@ class AsyncTransport:
         self._url = str(URL(url))
         self._proxy_headers = login_headers(proxy) if proxy else None
         self._loop = asyncio.get_running_loop()
+        self._downloads: set[aiohttp.ClientResponse] = set()
         # Each new connection asks the system's resolver, as those of Client and of streams do.
         connector = aiohttp.TCPConnector(
             ssl=ssl.create_default_context(),
@@ -59,7 +60,7 @@ class AsyncTransport:
     ) -> Response:
         """Raises UNREACHABLE, with the status 504 if the request may have arrived."""
         try:
-            # aiohttp has no timeout for sending.
+            # aiohttp has no timeout for sending. A timeout of None stays None.
             async with asyncio.timeout(timeout and STEPS * timeout):
                 response = await self._session.request(
                     method,
@@ -70,7 +71,7 @@ class AsyncTransport:
                     allow_redirects=False,
                     timeout=aiohttp.ClientTimeout(connect=timeout, sock_read=timeout),
                 )
-            content = await response.read()
+            content = await self._read(response)
         except NEVER_SENT as cause:
             raise ExchangeError("UNREACHABLE", f"cannot connect to {self._url}: {cause}") from cause
         except (aiohttp.ClientError, OSError) as cause:
@@ -79,7 +80,19 @@ class AsyncTransport:
         return Response(response.status, {name.lower(): value for name, value in response.headers.items()}, content)
 
     async def aclose(self) -> None:
+        # aiohttp would leave their readers waiting for ever.
+        for response in self._downloads:
+            response.close()
         await self._session.close()
+
+    async def _read(self, response: aiohttp.ClientResponse) -> bytes:
+        if self._session.closed:
+            response.close()
+        self._downloads.add(response)
+        try:
+            return await response.read()
+        finally:
+            self._downloads.remove(response)
 
 
 async def _without_resending(request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType) -> aiohttp.ClientResponse:

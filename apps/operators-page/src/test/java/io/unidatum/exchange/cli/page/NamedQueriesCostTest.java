@@ -78,8 +78,7 @@ class NamedQueriesCostTest {
         try (Connection connection = LongLedger.connect()) {
             connection.setAutoCommit(false);
 
-            assertThat(new NamedQueries(null).run(connection, "fills", values))
-                    .hasSize(51);
+            assertThat(new NamedQueries(null).run(connection, "fills", values)).hasSize(51);
             assertThat(LongLedger.lockedPartitions(connection)).isNotEmpty().hasSizeLessThanOrEqualTo(5);
         }
     }

@@ -49,7 +49,8 @@ class PagePoolTest {
 
         postgres.execute(database, "SELECT pg_terminate_backend(" + ended + ")");
 
-        await().ignoreExceptionsInstanceOf(SQLException.class).until(() -> !read(SESSION).equals(ended));
+        await().ignoreExceptionsInstanceOf(SQLException.class)
+                .until(() -> !read(SESSION).equals(ended));
     }
 
     @Test

@@ -138,8 +138,9 @@ public final class ChecksAction extends AdminAction implements UsesRunningSettin
         try {
             if (what == null) {
                 final Table table = new Table(out(), "WHAT -10, WHICH -30, STATE -9, BY -10, ABOUT");
-                checks(database()).forEach(check ->
-                        table.row(check.what(), check.which(), check.state(), check.by(), check.about()));
+                checks(database())
+                        .forEach(check ->
+                                table.row(check.what(), check.which(), check.state(), check.by(), check.about()));
             } else if (which == null || verdict == null || !what.matches("customer|deposit|withdrawal")) {
                 throw new UserError("name a customer, a deposit or a withdrawal, and --accept or --refuse: see --help");
             } else {
