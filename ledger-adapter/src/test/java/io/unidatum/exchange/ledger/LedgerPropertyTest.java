@@ -4,10 +4,12 @@ import static io.unidatum.exchange.testing.property.Generators.integers;
 import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.unidatum.exchange.fixtures.postgres.Checkpoints;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,22 @@ class LedgerPropertyTest {
                     .as(rows)
                     .isNotEmpty();
         }
+    }
+
+    @Test
+    void shouldHaveExactCheckpointsForEveryKindOfEvent() throws SQLException {
+        final RandomExchange exchange = new RandomExchange(3, EncodingVersions.LIFECYCLES).withFixedFirms();
+        exchange.run(2 * COMMANDS);
+        final String database = write(exchange, 300, 20);
+
+        try (Connection connection = postgres.connect(database)) {
+            Checkpoints.add(connection, 2);
+            assertThat(Checkpoints.wrong(connection)).isEmpty();
+        }
+        assertRows(
+                database,
+                "SELECT DISTINCT unnest(entry_types) % 10 FROM balance_checkpoints",
+                List.of("1", "2", "3", "4", "5", "6"));
     }
 
     @Test

@@ -134,6 +134,7 @@ public final class HistoryArchive implements AutoCloseable {
             restore(period);
         }
         RevenueSums.catchUp(connection);
+        BalanceCheckpoints.catchUp(connection);
         final Path folder = Files.createDirectories(root.resolve(period.folder()));
         DurableFiles.flush(root);
         Partition.findKeptOrders(connection, period);

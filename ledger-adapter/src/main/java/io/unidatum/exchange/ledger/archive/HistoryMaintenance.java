@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sums up revenue, builds pending indexes, merges archived partitions and archives old periods on the operator's
- * schedule, while this adapter is the active one. A standby that takes over terminates this process's connections, and
- * with them its work. Thread safe.
+ * Adds balance checkpoints, sums up revenue, builds pending indexes, merges archived partitions and archives old
+ * periods on the operator's schedule, while this adapter is the active one. A standby that takes over terminates this
+ * process's connections, and with them its work. Thread safe.
  *
  * <p>A standby also catches up on {@link SecondCandles}, because the active adapter may be of an earlier release.
  */
@@ -43,6 +43,7 @@ public final class HistoryMaintenance implements LedgerCompanion {
     private final ArchiveContext context;
     private final Supplier<DataSource> source;
     private final ScheduledExecutorService thread = Executors.newScheduledThreadPool(1, Daemons.named("history"));
+    private final CheckpointSchedule checkpoints = new CheckpointSchedule(this::isActive);
     private volatile Terms terms = Terms.always();
     private volatile String problem = "";
     private volatile int failures;
@@ -67,36 +68,54 @@ public final class HistoryMaintenance implements LedgerCompanion {
 
     @Override
     public void start(final DataSource pool) {
+        checkpoints.start(pool);
         thread.scheduleWithFixedDelay(this::tick, 0, TICK_S, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void onCommitted(final long sequence) {
+        checkpoints.onCommitted(sequence);
     }
 
     @Override
     public void measure(final Metrics metrics) {
         metrics.gauge(
                 "exchange_history_maintenance_failures",
-                "Consecutive failures to archive or index history",
-                () -> terms.current().isPresent() ? failures : 0);
+                "Consecutive failures to archive, index or checkpoint history",
+                () -> isActive() ? Math.max(failures, checkpoints.failures()) : 0);
     }
 
     @Override
     public Diagnosis health() {
-        return Diagnosis.of(
-                HealthStatus.upOrDegraded(failures < DEGRADED_AFTER_FAILURES), failures > 0 ? problem : null);
+        return checkpoints.failures() > failures
+                ? diagnosis(checkpoints.failures(), checkpoints.problem())
+                : diagnosis(failures, problem);
+    }
+
+    private static Diagnosis diagnosis(final int count, final String cause) {
+        return Diagnosis.of(HealthStatus.upOrDegraded(count < DEGRADED_AFTER_FAILURES), count > 0 ? cause : null);
     }
 
     @Override
     public void close() {
+        checkpoints.close();
         thread.shutdownNow();
     }
 
+    private boolean isActive() {
+        return terms.current().isPresent();
+    }
+
     void tick() {
+        // An operator may have emptied the checkpoints while nothing is being committed.
+        checkpoints.wake();
         if (ticksToSkip > 0) {
             ticksToSkip--;
             return;
         }
         try {
             sumUpSeconds();
-            if (terms.current().isPresent()) {
+            if (isActive()) {
                 sumUpRevenue();
                 maintain();
             }

@@ -4,9 +4,11 @@ import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.postgres.AccountTrades;
 import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The places that hold an account's ledger entries, and the queries that add them up. Each is written to force an
@@ -18,12 +20,13 @@ enum EntrySource {
     TAKER(derived("entries_of_side(taker_side = 1, quantity, notional, taker_fee, 0, base_asset, quote_asset)")),
     FEES(derived("entries_of_fees(notional, maker_fee, taker_fee, quote_asset)"));
 
-    private static final String OWNERS = " FROM unnest(?) AS owner (id) CROSS JOIN ";
+    private static final String OWNERS = " FROM unnest(?, ?, ?) AS owner (id, from_id, before_id) CROSS JOIN ";
 
     private static final String STORED_ROWS = """
             assets a CROSS JOIN LATERAL (
               SELECT sequence AS id, amount FROM stored_entries
-              WHERE account_id = ANY (ARRAY[owner.id]) AND asset_id = a.asset_id AND sequence >= %s AND sequence < %s%s
+              WHERE account_id = ANY (ARRAY[owner.id]) AND asset_id = a.asset_id
+                AND sequence >= %s AND sequence < %s%s
               ORDER BY account_id, sequence %s) r""";
 
     private static final String FEE_ROWS = """
@@ -44,7 +47,7 @@ enum EntrySource {
     }
 
     /** Returns the first part of a span, cut so that no account has much more than {@code count} rows in one range. */
-    Span head(final Connection connection, final List<Long> accounts, final Span span, final int count)
+    Span head(final Connection connection, final List<Stretch> stretches, final Span span, final int count)
             throws SQLException {
         final String one = "OFFSET " + count + " LIMIT 1";
         final String rows =
@@ -58,14 +61,14 @@ enum EntrySource {
                     }
                 };
         final long lastId =
-                query(connection, "SELECT min(r.id)" + OWNERS + rows, accounts).first(row -> row.getLong(1), 0L);
+                query(connection, "SELECT min(r.id)" + OWNERS + rows, stretches).first(row -> row.getLong(1), 0L);
         return lastId == 0 ? span : span.before(lastId + 1);
     }
 
-    /** Adds the accounts' entries in a span to the totals, multiplied by a sign. */
+    /** Adds the entries that are both in a stretch and in the span to the totals, multiplied by a sign. */
     void add(
             final Connection connection,
-            final List<Long> accounts,
+            final List<Stretch> stretches,
             final Span span,
             final int sign,
             final Totals totals)
@@ -77,7 +80,7 @@ enum EntrySource {
                 };
         final String sql = "SELECT owner.id, (SELECT name FROM assets WHERE asset_id = e.asset_id), sum(e.amount)"
                 + OWNERS + rows + " CROSS JOIN LATERAL " + entries + " e GROUP BY owner.id, e.asset_id";
-        query(connection, sql, accounts)
+        query(connection, sql, stretches)
                 .each(row -> totals.add(
                         row.getLong(1),
                         row.getString(2),
@@ -88,11 +91,11 @@ enum EntrySource {
     private String inOneRange(final Span span, final String wanted) {
         return this == STORED
                 ? STORED_ROWS.formatted(
-                        span.fromId(), span.beforeId(), TimeBounds.literalCondition("booked_at", span), wanted)
+                        fromId(span), beforeId(span), TimeBounds.literalCondition("booked_at", span), wanted)
                 : FEE_ROWS.formatted(
                         ReservedAccounts.FEES,
-                        span.fromId(),
-                        span.beforeId(),
+                        fromId(span),
+                        beforeId(span),
                         TimeBounds.literalCondition("traded_at", span),
                         wanted);
     }
@@ -104,13 +107,35 @@ enum EntrySource {
     private static AccountTrades trades(final Connection connection, final Span span) throws SQLException {
         return AccountTrades.of("owner.id")
                 .from("booked_trades")
-                .between(span.fromId(), span.beforeId())
+                .between(fromId(span), beforeId(span))
                 .in(TimedTable.TRADES.partitions(connection, span).whole())
                 .where(TimeBounds.literalCondition("traded_at", span));
     }
 
-    private static BoundQuery query(final Connection connection, final String sql, final List<Long> accounts)
+    private static String fromId(final Span span) {
+        return "greatest(owner.from_id, " + span.fromId() + ")";
+    }
+
+    private static String beforeId(final Span span) {
+        return "least(owner.before_id, " + span.beforeId() + ")";
+    }
+
+    private BoundQuery query(final Connection connection, final String sql, final List<Stretch> stretches)
             throws SQLException {
-        return new BoundQuery(connection, sql).with(connection.createArrayOf("bigint", accounts.toArray()));
+        return new BoundQuery(connection, sql)
+                .with(
+                        array(connection, stretches, Stretch::account),
+                        array(connection, stretches, stretch -> idAfter(stretch.after())),
+                        array(connection, stretches, stretch -> idAfter(stretch.through())));
+    }
+
+    private long idAfter(final Checkpoint checkpoint) {
+        return 1 + (this == STORED ? checkpoint.sequence() : checkpoint.lastTradeId());
+    }
+
+    private static Array array(
+            final Connection connection, final List<Stretch> stretches, final Function<Stretch, Long> value)
+            throws SQLException {
+        return connection.createArrayOf("bigint", stretches.stream().map(value).toArray());
     }
 }

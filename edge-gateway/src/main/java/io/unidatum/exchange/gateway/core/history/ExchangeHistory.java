@@ -12,6 +12,7 @@ import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
 import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.sbe.common.Side;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -154,6 +155,42 @@ public final class ExchangeHistory implements TradingHistory {
                 });
     }
 
+    /**
+     * Returns a page of an export that has an account's next ledger entries of a kind.
+     *
+     * @param asset null for all.
+     * @param needsOthers whether each account's entries must be consecutive within the page, for running totals.
+     * @param span is read oldest first, and has no last id.
+     */
+    public CompletableFuture<Excerpt<LedgerEntry>> entriesOfKind(
+            final long account,
+            final boolean withSubAccounts,
+            final String asset,
+            final LedgerEntry.Kind kind,
+            final boolean needsOthers,
+            final Span span) {
+        return requireAsset(account, asset, 0)
+                .thenCompose(known -> queryAccounts(
+                        account,
+                        withSubAccounts,
+                        0,
+                        ExchangeHistory::lastChange,
+                        accounts ->
+                                connection -> ExportRows.entries(connection, accounts, asset, kind, needsOthers, span)))
+                .thenApply(Result::value);
+    }
+
+    /** Returns a page of an export that has the next fills on a side. The span is as for {@link #entriesOfKind}. */
+    public CompletableFuture<Excerpt<Fill>> fillsOnSide(final FillFilter filter, final Side side) {
+        return queryAccounts(
+                        filter.account(),
+                        filter.withSubAccounts(),
+                        0,
+                        ExchangeHistory::lastFill,
+                        accounts -> connection -> ExportRows.fills(connection, accounts, filter, side))
+                .thenApply(Result::value);
+    }
+
     private CompletableFuture<?> requireAsset(final long account, final String asset, final long minSequence) {
         return readModel.query(
                 account, minSequence, wait, view -> asset == null ? null : ReadModel.requireAsset(view, asset));
@@ -171,6 +208,13 @@ public final class ExchangeHistory implements TradingHistory {
             final long account, final boolean withSubAccounts, final long timeNs) {
         return reach(account, withSubAccounts, 0, ExchangeHistory::lastChange)
                 .thenCompose(reached -> totalsBefore(reached, timeNs));
+    }
+
+    /** Returns an account's totals before an entry's event. Fails with HISTORY_ARCHIVED if they cannot be exact. */
+    public CompletableFuture<Totals> totalsBefore(
+            final long account, final boolean withSubAccounts, final LedgerEntry entry) {
+        return reach(account, withSubAccounts, 0, ExchangeHistory::lastChange)
+                .thenCompose(reached -> statements.totalsBefore(reached.accounts(), entry));
     }
 
     private CompletableFuture<Totals> totalsBefore(final Reached reached, final long timeNs) {

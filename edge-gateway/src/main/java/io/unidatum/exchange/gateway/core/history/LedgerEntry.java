@@ -73,6 +73,15 @@ public record LedgerEntry(
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
+
+        /** Returns its code in the database. */
+        int code() {
+            return ordinal() + 1;
+        }
+
+        boolean occursInTrades() {
+            return this == TRADE || this == FEE;
+        }
     }
 
     public ObjectNode toJson(final AssetNetworks networks) {

@@ -23,7 +23,7 @@ public final class LedgerRows {
     static final int MAX_OF_ONE_EVENT = 6;
 
     private static final LedgerEntry.Kind[] KINDS = LedgerEntry.Kind.values();
-    private static final String TRANSFER_CODE = Integer.toString(LedgerEntry.Kind.TRANSFER.ordinal() + 1);
+    private static final String TRANSFER_CODE = Integer.toString(LedgerEntry.Kind.TRANSFER.code());
 
     /**
      * Queries each asset separately, in the form that forces use of the account index; see {@link TradeRows}. Only a
@@ -77,16 +77,39 @@ public final class LedgerRows {
 
     private static final String TRADE_COLUMNS = "sequence, trade_id, instrument_id";
 
+    private static final String NO_TRADES = "SELECT " + TRADE_COLUMNS + " FROM trades WHERE false";
+
     private LedgerRows() {}
 
     /** Creates a query for the accounts' entries in a span. Rows beyond the limit indicate a further page. */
     public static History.SqlQuery<List<LedgerEntry>> of(
             final List<Long> accounts, final String asset, final Span span) {
-        return new AppendOnlyQuery<>(span, MAX_OF_ONE_EVENT, connection -> read(connection, accounts, asset, span));
+        return new AppendOnlyQuery<>(
+                span,
+                MAX_OF_ONE_EVENT,
+                connection -> withCauses(connection, asset, read(connection, accounts, asset, span, true)));
+    }
+
+    /**
+     * Creates a query that finds the entries of a kind which trades do not have. It reads no trades. The other stored
+     * entries count towards the limit, and are returned without their causes.
+     */
+    static History.SqlQuery<List<LedgerEntry>> outsideTrades(
+            final List<Long> accounts, final String asset, final LedgerEntry.Kind kind, final Span span) {
+        return connection -> withCauses(
+                connection,
+                asset,
+                read(connection, accounts, asset, span, false).stream()
+                        .map(entry -> entry.kind() == kind ? entry : entry.causedBy(LedgerEntry.Cause.UNKNOWN))
+                        .toList());
     }
 
     private static List<LedgerEntry> read(
-            final Connection connection, final List<Long> accounts, final String asset, final Span requested)
+            final Connection connection,
+            final List<Long> accounts,
+            final String asset,
+            final Span requested,
+            final boolean withDerived)
             throws SQLException {
         // The ledger may commit between two statements. Without a common end, a page could then have a trade's entries
         // but not an earlier deposit's, and the next page would continue after both.
@@ -100,12 +123,15 @@ public final class LedgerRows {
                 (span.oldestFirst() ? bySequence : bySequence.reversed()).thenComparingInt(LedgerEntry::entry);
         // The partitions are found for the requested span, because a bound at the ledger's position excludes none.
         final List<Window> windows = TimedTable.LEDGER_ENTRIES.windows(connection, requested);
-        final List<LedgerEntry> page = Window.readPage(windows, count, window -> {
+        return Window.readPage(windows, count, window -> {
             final List<LedgerEntry> stored = MergedRanges.read(
                     window.span().before(Math.min(window.span().beforeId(), span.beforeId())),
                     count,
                     LedgerEntry::sequence,
                     (part, rowsPerRange) -> stored(connection, owners, asset, part, rowsPerRange));
+            if (!withDerived) {
+                return stored;
+            }
             final Span covered = stored.size() < count
                     ? trades
                     : derived.tradesIn(
@@ -117,7 +143,6 @@ public final class LedgerRows {
                     .sorted(order)
                     .toList();
         });
-        return withCauses(connection, asset, page);
     }
 
     static LedgerEntry.Kind kind(final ResultSet row) throws SQLException {
@@ -178,6 +203,23 @@ public final class LedgerRows {
 
     private static Map<Long, LedgerEntry.Cause> causes(
             final Connection connection, final String asset, final List<LedgerEntry> rows) throws SQLException {
+        final List<LedgerEntry> ofTrades =
+                rows.stream().filter(entry -> entry.kind().occursInTrades()).toList();
+        final String trades = ofTrades.isEmpty() ? NO_TRADES : tradesAround(connection, asset, ofTrades);
+        final BoundQuery query = new BoundQuery(connection, CAUSES.replace("$trades", trades));
+        query.with(
+                connection.createArrayOf(
+                        "bigint", rows.stream().map(LedgerEntry::account).toArray()),
+                connection.createArrayOf(
+                        "bigint", rows.stream().map(LedgerEntry::sequence).toArray()));
+        final Map<Long, LedgerEntry.Cause> causes = new HashMap<>();
+        query.each(found -> causes.put(found.getLong("sequence"), cause(found)));
+        return causes;
+    }
+
+    /** Returns a query for the accounts' trades from the first of some entries to the last. */
+    private static String tradesAround(final Connection connection, final String asset, final List<LedgerEntry> rows)
+            throws SQLException {
         final LedgerEntry one = rows.get(0);
         final LedgerEntry other = rows.get(rows.size() - 1);
         final Window window = TimedTable.TRADES.whole(
@@ -186,22 +228,13 @@ public final class LedgerRows {
                         .during(
                                 Math.min(one.timeNs(), other.timeNs()),
                                 Math.max(one.timeNs(), other.timeNs()) + TimeBounds.NS_PER_US));
-        final Map<Long, LedgerEntry.Cause> causes = new HashMap<>();
         final AccountTrades trades = window.tradesOf(
                 rows.stream().map(LedgerEntry::account).distinct().toList());
         if (asset != null) {
             // A page for a rarely traded asset may span years, so reading the account's other trades would be slow.
             trades.inMarkets(BookedTrades.marketsOf(connection, asset));
         }
-        final String sides = trades.all(Role.MAKER, TRADE_COLUMNS) + " UNION " + trades.all(Role.TAKER, TRADE_COLUMNS);
-        final BoundQuery query = new BoundQuery(connection, CAUSES.replace("$trades", sides));
-        query.with(
-                connection.createArrayOf(
-                        "bigint", rows.stream().map(LedgerEntry::account).toArray()),
-                connection.createArrayOf(
-                        "bigint", rows.stream().map(LedgerEntry::sequence).toArray()));
-        query.each(found -> causes.put(found.getLong("sequence"), cause(found)));
-        return causes;
+        return trades.all(Role.MAKER, TRADE_COLUMNS) + " UNION " + trades.all(Role.TAKER, TRADE_COLUMNS);
     }
 
     private static LedgerEntry.Cause cause(final ResultSet row) throws SQLException {

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the totals of a firm's accounts at a point in the past, by subtracting the later entries from today's
- * balances. If some of the later entries are archived, it adds up the earlier entries instead.
+ * Computes the totals of a firm's accounts at a point in the past. It starts from each account's next checkpoint, or
+ * from today's balances if there is none, and subtracts the entries in between. If some of those are archived, it
+ * starts from the previous checkpoint, or from zero, and adds.
  *
  * <p>The work is divided into steps, so that a long history does not keep other customers' queries waiting. The steps
  * need no common snapshot, because entries never change. One thread at a time may use it.
@@ -34,8 +35,12 @@ final class PastTotals {
     private Totals totals = new Totals();
     private DerivedEntries extent = new DerivedEntries(0, 0, 0);
 
-    /** The entries that are being added up: {@link #earlier} or {@link #later}; null before the first step. */
+    /** The entries of each account that are being added up; null before the first step. */
+    private List<Stretch> stretches;
+    /** The part of {@link #earlier} or {@link #later} that the stretches cover. */
     private Span summed;
+
+    private int sign;
 
     private PastTotals(final List<Long> accounts, final Span earlier, final Span later, final int rowsPerStep) {
         this.accounts = accounts;
@@ -67,7 +72,7 @@ final class PastTotals {
             return totals;
         }
         final ArchivedPeriods archived = ArchivedPeriods.read(connection, accounts.get(0));
-        if (summed == null) {
+        if (stretches == null) {
             begin(connection, archived);
         }
         addSome(connection);
@@ -77,21 +82,12 @@ final class PastTotals {
     }
 
     private void begin(final Connection connection, final ArchivedPeriods archived) throws SQLException {
-        new BoundQuery(connection, TODAY)
-                .with(connection.createArrayOf("bigint", accounts.toArray()))
-                .each(row -> {
-                    extent = new DerivedEntries(row.getLong(1), row.getLong(2), row.getLong(3));
-                    if (row.getString(5) != null) {
-                        totals.add(row.getLong(4), row.getString(5), row.getLong(6));
-                    }
-                });
-        summed = later;
-        if (archived.overlap(TimedTable.LEDGER_ENTRIES, later)) {
-            if (archived.overlap(TimedTable.LEDGER_ENTRIES, earlier)) {
+        startAfter(connection);
+        if (archived.overlap(TimedTable.LEDGER_ENTRIES, summed)) {
+            startBefore(connection);
+            if (archived.overlap(TimedTable.LEDGER_ENTRIES, summed)) {
                 throw archived.balancesError();
             }
-            summed = earlier;
-            totals = new Totals();
         }
         final Span span = summed.before(Math.min(summed.beforeId(), extent.sequence() + 1));
         if (span.fromNs() == Long.MAX_VALUE) {
@@ -108,12 +104,58 @@ final class PastTotals {
         }
     }
 
+    private void startAfter(final Connection connection) throws SQLException {
+        // The checkpoints are read first, so that none is beyond today's position.
+        final NearestCheckpoints next = NearestCheckpoints.first(connection, accounts, later);
+        totals = next.totals();
+        final Object[] others = accounts.stream()
+                .filter(account -> !next.byAccount().containsKey(account))
+                .toArray();
+        new BoundQuery(connection, TODAY)
+                .with(connection.createArrayOf("bigint", others))
+                .each(row -> {
+                    extent = new DerivedEntries(row.getLong(1), row.getLong(2), row.getLong(3));
+                    if (row.getString(5) != null) {
+                        totals.add(row.getLong(4), row.getString(5), row.getLong(6));
+                    }
+                });
+        stretches = accounts.stream()
+                .map(account ->
+                        new Stretch(account, Checkpoint.START, next.byAccount().getOrDefault(account, today())))
+                .toList();
+        final long last = stretches.stream()
+                .mapToLong(stretch -> stretch.through().sequence())
+                .max()
+                .orElseThrow();
+        summed = later.before(last + 1);
+        sign = -1;
+    }
+
+    private void startBefore(final Connection connection) throws SQLException {
+        final NearestCheckpoints previous = NearestCheckpoints.last(connection, accounts, earlier);
+        totals = previous.totals();
+        stretches = accounts.stream()
+                .map(account ->
+                        new Stretch(account, previous.byAccount().getOrDefault(account, Checkpoint.START), today()))
+                .toList();
+        final long first = stretches.stream()
+                .mapToLong(stretch -> stretch.after().sequence())
+                .min()
+                .orElseThrow();
+        summed = earlier.startingAt(first + 1);
+        sign = 1;
+    }
+
+    private Checkpoint today() {
+        return new Checkpoint(extent.sequence(), extent.lastTrade());
+    }
+
     /** Continues until a source has more rows than fit into a step. */
     private void addSome(final Connection connection) throws SQLException {
         for (final EntrySource source : List.copyOf(remaining.keySet())) {
             final Span rest = remaining.remove(source);
-            final Span head = source.head(connection, accounts, rest, rowsPerRange);
-            source.add(connection, accounts, head, summed == later ? -1 : 1, totals);
+            final Span head = source.head(connection, stretches, rest, rowsPerRange);
+            source.add(connection, stretches, head, sign, totals);
             if (head.beforeId() < rest.beforeId()) {
                 remaining.put(source, rest.startingAt(head.beforeId()));
                 return;

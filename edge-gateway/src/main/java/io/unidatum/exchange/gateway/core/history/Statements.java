@@ -19,6 +19,11 @@ record Statements(History history, Duration maxWait) {
         return compute(accounts, PastTotals.beforeTime(accounts, timeNs, PastTotals.ROWS_PER_STEP), sequence);
     }
 
+    /** Returns the totals before the event of a stored entry. */
+    CompletableFuture<Totals> totalsBefore(final List<Long> accounts, final LedgerEntry entry) {
+        return compute(accounts, PastTotals.beforeEvent(accounts, entry.sequence()), entry.sequence());
+    }
+
     /** Returns the total of its account and asset after each entry of a page. */
     CompletableFuture<Map<LedgerEntry, Long>> running(final List<Long> accounts, final Page<LedgerEntry> page) {
         if (page.rows().isEmpty()) {
@@ -55,7 +60,7 @@ record Statements(History history, Duration maxWait) {
                     if (System.nanoTime() - deadlineNs >= 0) {
                         throw ApiError.unavailable(
                                 "HISTORY_UNAVAILABLE",
-                                "the account has too many entries since then to add up now: select a later period");
+                                "the account has too many entries to add up now: try again later");
                     }
                     return step(account, past, past.sequence(), deadlineNs);
                 });

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.Core;
+import io.unidatum.exchange.gateway.core.history.Excerpt;
 import io.unidatum.exchange.gateway.core.history.FillFilter;
 import io.unidatum.exchange.gateway.core.history.FundRow;
 import io.unidatum.exchange.gateway.core.history.LedgerEntry;
@@ -31,12 +32,9 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         return Stream.concat(Stream.of(Period.and("firm")), Stream.of(others)).toArray(String[]::new);
     }
 
-    /** The data source of an export: a page reader, a filter, and accessors for each row's id and account. */
+    /** The data source of an export: a page reader, a filter, and an accessor for each row's account. */
     private record Rows<T>(
-            Function<Span, CompletableFuture<Page<T>>> read,
-            Predicate<T> isWanted,
-            ToLongFunction<T> id,
-            ToLongFunction<T> account) {}
+            Function<Span, CompletableFuture<Excerpt<T>>> read, Predicate<T> isWanted, ToLongFunction<T> account) {}
 
     /**
      * Some columns of an export, and the code that fills them in. A firm's export has the account's column between its
@@ -51,15 +49,17 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         final LedgerEntry.Kind kind = request.query("kind") == null ? null : kind(request.query("kind"));
         final RunningTotals totals =
                 request.flag("balances") ? new RunningTotals(core.ledger(), account, includesFirm) : null;
-        final Function<Span, CompletableFuture<Page<LedgerEntry>>> read =
-                span -> core.ledger().ledger(account, includesFirm, asset, span, 0);
+        final Function<Span, CompletableFuture<Excerpt<LedgerEntry>>> read = span -> kind == null
+                ? core.ledger()
+                        .ledger(account, includesFirm, asset, span, 0)
+                        .thenApply(page -> Excerpt.of(page, LedgerEntry::sequence))
+                : core.ledger().entriesOfKind(account, includesFirm, asset, kind, totals != null, span);
         return download(
                 request,
                 "statement.csv",
                 new Rows<>(
                         totals == null ? read : span -> read.apply(span).thenCompose(page -> totals.book(span, page)),
                         entry -> kind == null || entry.kind() == kind,
-                        LedgerEntry::sequence,
                         LedgerEntry::account),
                 new Columns<>(
                         "time,utc_time,kind,asset,amount,symbol,reference,reason,sequence",
@@ -104,9 +104,8 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                 request,
                 "fills.csv",
                 new Rows<>(
-                        span -> core.history().fills(new FillFilter(account, includesFirm, instrumentId, 0, span), 0),
+                        span -> fills(new FillFilter(account, includesFirm, instrumentId, 0, span), side),
                         fill -> side == null || fill.side() == side,
-                        Fill::tradeId,
                         Fill::account),
                 new Columns<>(
                         "time,utc_time,symbol,side,price,quantity,quote_quantity,fee,fee_asset,role,trade_id,order_id",
@@ -126,6 +125,12 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                                 .id(fill.tradeId())
                                 .id(fill.orderId())),
                 new Columns<>("", (csv, fill) -> {}));
+    }
+
+    private CompletableFuture<Excerpt<Fill>> fills(final FillFilter filter, final Side side) {
+        return side == null
+                ? core.history().fills(filter, 0).thenApply(page -> Excerpt.of(page, Fill::tradeId))
+                : core.ledger().fillsOnSide(filter, side);
     }
 
     CompletableFuture<Reply> deposits(final ApiRequest request) {
@@ -163,7 +168,10 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
     }
 
     private static Rows<FundRow> fundRows(final Function<Span, CompletableFuture<Page<FundRow>>> read) {
-        return new Rows<>(read, row -> true, FundRow::cursor, FundRow::account);
+        return new Rows<>(
+                span -> read.apply(span).thenApply(page -> Excerpt.of(page, FundRow::cursor)),
+                row -> true,
+                FundRow::account);
     }
 
     private static void withdrawal(final CsvText csv, final FundRow row, final AssetNetworks.Target target) {
@@ -192,7 +200,8 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
         final String names = first.names() + (includesFirm ? ",account," : ",") + last.names();
         final CsvText csv = new CsvText(period.zone()).header(names.split(","));
         return CompletableFuture.completedFuture(Reply.download(new Download(
-                fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(page -> {
+                fileName, from -> rows.read().apply(span.startingAt(from)).thenApply(excerpt -> {
+                    final Page<T> page = excerpt.page();
                     if (page.archived() != null) {
                         // A file without the archived rows would look complete, so fail before the first line is sent.
                         throw page.archived().error();
@@ -205,8 +214,7 @@ record CsvEndpoints(Core core, KnownNetworks networks) {
                         last.write().accept(csv, row);
                         csv.end();
                     });
-                    final Long lastId = page.lastId(rows.id()::applyAsLong);
-                    return new Download.Part(csv.take(), lastId == null ? null : lastId + 1);
+                    return new Download.Part(csv.take(), excerpt.next());
                 }))));
     }
 }

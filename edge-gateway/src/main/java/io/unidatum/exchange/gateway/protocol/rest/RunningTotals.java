@@ -1,11 +1,12 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
+import io.unidatum.exchange.gateway.core.history.Excerpt;
 import io.unidatum.exchange.gateway.core.history.ExchangeHistory;
 import io.unidatum.exchange.gateway.core.history.LedgerEntry;
-import io.unidatum.exchange.gateway.core.history.Page;
 import io.unidatum.exchange.gateway.core.history.Totals;
 import io.unidatum.exchange.gateway.core.view.Span;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,6 +16,7 @@ final class RunningTotals {
     private final long account;
     private final boolean includesFirm;
     private final Map<LedgerEntry, Long> ofPage = new HashMap<>();
+    /** The totals where the next page begins; null if entries have been skipped. */
     private CompletableFuture<Totals> totals;
 
     RunningTotals(final ExchangeHistory ledger, final long account, final boolean includesFirm) {
@@ -24,14 +26,23 @@ final class RunningTotals {
     }
 
     /** Books the next page of a span that is read oldest first, and then returns the page. */
-    CompletableFuture<Page<LedgerEntry>> book(final Span span, final Page<LedgerEntry> page) {
-        if (totals == null) {
+    CompletableFuture<Excerpt<LedgerEntry>> book(final Span span, final Excerpt<LedgerEntry> excerpt) {
+        final List<LedgerEntry> entries = excerpt.page().rows();
+        if (span.fromId() == 0) {
             totals = ledger.totalsBefore(account, includesFirm, span.fromNs());
         }
-        return totals.thenApply(running -> {
+        CompletableFuture<Totals> opening = excerpt.isWhole() ? totals : null;
+        if (opening == null && !entries.isEmpty()) {
+            opening = ledger.totalsBefore(account, includesFirm, entries.get(0));
+        }
+        totals = excerpt.isWhole() ? opening : null;
+        if (opening == null) {
+            return CompletableFuture.completedFuture(excerpt);
+        }
+        return opening.thenApply(running -> {
             ofPage.clear();
-            page.rows().forEach(entry -> ofPage.put(entry, running.book(entry)));
-            return page;
+            entries.forEach(entry -> ofPage.put(entry, running.book(entry)));
+            return excerpt;
         });
     }
 
