@@ -41,6 +41,9 @@ public final class History implements AutoCloseable {
     /** Stands for the account in the gateway's own queries, which have a share of the queue as a firm does. */
     public static final long GATEWAY = -1;
 
+    /** A health probe must neither rest nor wait behind the gateway's other queries. */
+    private static final Reader PROBES = new Reader(GATEWAY - 1, Lane.GATEWAY);
+
     private static final Logger LOGGER = LoggerFactory.getLogger(History.class);
     private static final int THREADS = 3;
     private static final int MAX_WAITING = 256;
@@ -103,7 +106,7 @@ public final class History implements AutoCloseable {
 
     /** Checks whether the database responds. Fails if no connection can be obtained. */
     public CompletableFuture<Boolean> probe() {
-        return run(new Reader(GATEWAY, Lane.LOOKUPS), connection -> connection.isValid(1))
+        return run(PROBES, connection -> connection.isValid(1))
                 .whenComplete((isValid, failure) -> isResponding = failure == null && isValid);
     }
 
