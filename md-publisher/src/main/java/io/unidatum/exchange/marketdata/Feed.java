@@ -145,8 +145,10 @@ final class Feed implements PublishedMarketListener {
         }
         int sentCount = 0;
         watchReceivers(nowNs);
-        if (nowNs - heartbeatDueNs >= 0) {
-            heartbeatDueNs = nowNs + FeedLayout.HEARTBEAT_INTERVAL_NS;
+        final long lateNs = nowNs - heartbeatDueNs;
+        if (lateNs >= 0) {
+            // A resting thread gets here late, which must not lower the rate.
+            heartbeatDueNs = nowNs - lateNs % FeedLayout.HEARTBEAT_INTERVAL_NS + FeedLayout.HEARTBEAT_INTERVAL_NS;
             offer(encoder.heartbeat(journalSequence, journalTime));
             sentCount++;
         }
@@ -164,8 +166,10 @@ final class Feed implements PublishedMarketListener {
             }
         }
         if (nowNs - tickersDueNs >= 0) {
-            tickersDueNs = nowNs + tickerIntervalNs;
-            sentCount += sendChangedTickers(markets);
+            // Only a ticker starts the interval, so the first change after a rest goes out at once.
+            final int tickers = sendChangedTickers(markets);
+            tickersDueNs = tickers > 0 ? nowNs + tickerIntervalNs : nowNs;
+            sentCount += tickers;
         }
         final PublishedMarket market = isBackPressured(publication) ? null : snapshots.poll(nowNs, markets.all());
         if (market != null) {

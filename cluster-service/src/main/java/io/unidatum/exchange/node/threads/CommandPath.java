@@ -22,6 +22,9 @@ final class CommandPath {
     /** A little more than an entry usually takes from its arrival until a follower has executed it. */
     private static final long IN_FLIGHT_NS = NOTICE_DELAY_NS + TimeUnit.MILLISECONDS.toNanos(3);
 
+    /** After their work, the service and the archive look once more for what no signal has announced meanwhile. */
+    private static final long IN_FLIGHT_MS = TimeUnit.NANOSECONDS.toMillis(IN_FLIGHT_NS);
+
     private final DriverLoop loop;
     private final WakingIdle logIdle;
     private final WakingIdle serviceIdle;
@@ -43,12 +46,14 @@ final class CommandPath {
         logIdle = loop.group()
                 .newMember(waker -> hasPublished.get() && hasPublished.getAndSet(false))
                 .sparingDriverIf(() -> loop.trySend(onRecorded))
-                .withoutTimers();
+                .withTimersUpTo(0);
         // While a notice is pending, the service need not wake the loop: the pass that sends the notice comes soon
         // enough.
-        serviceIdle =
-                loop.group().newMember(waker -> false).sparingDriverIf(() -> isNoticePending && loop.trySend(isSteady));
-        archiveIdle = loop.group().newMember(this::wakesArchive);
+        serviceIdle = loop.group()
+                .newMember(waker -> false)
+                .sparingDriverIf(() -> isNoticePending && loop.trySend(isSteady))
+                .withTimersUpTo(IN_FLIGHT_MS);
+        archiveIdle = loop.group().newMember(this::wakesArchive).withTimersUpTo(IN_FLIGHT_MS);
     }
 
     IdleStrategy logIdle() {

@@ -19,7 +19,6 @@ import io.unidatum.exchange.node.election.ElectionTrace;
 import io.unidatum.exchange.runtime.duty.DriverLoop;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
@@ -34,9 +33,6 @@ import org.agrona.concurrent.NoOpLock;
  * thread, so that the log's flush does not wait for the journal, a snapshot or a replay.
  */
 final class SharedThreads implements NodeThreads {
-    /** Heartbeats, their timeouts and the state machine's deadlines are late by at most this time. */
-    private static final long TIMER_RESOLUTION_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
     private final NodeErrors errors;
     private final ElectionTrace electionTrace;
     private final boolean isArchiveInLoop;
@@ -163,7 +159,10 @@ final class SharedThreads implements NodeThreads {
 
     private ConsensusModule inLoop(final ConsensusModule.Context context) {
         final Aeron aeron = client("consensus-module", errors.of("consensus-module"));
+        final ConsensusDeadlines deadlines =
+                new ConsensusDeadlines(context.leaderHeartbeatIntervalNs(), context.leaderHeartbeatTimeoutNs());
         final ConsensusModule module = ConsensusModule.launch(context.aeron(aeron)
+                .leaderHeartbeatIntervalNs(deadlines.earliestHeartbeatNs())
                 .ownsAeronClient(true)
                 .archiveContext(archiveClient(context.clusterId()))
                 .errorCounter(ClusterCounters.allocate(
@@ -174,17 +173,18 @@ final class SharedThreads implements NodeThreads {
                         context.clusterId()))
                 .useAgentInvoker(true));
         final FailoverControl control = module.failoverControl();
+        final ConsensusTimes times = new ModuleTimes(module);
         path.onStarted(module.commitControl());
         loop.add(() -> {
             electionTrace.sample(context.electionStateCounter());
             watchElection(context.electionStateCounter());
-            loop.wakeAfter(TIMER_RESOLUTION_NS);
             final int work = module.conductorAgentInvoker().invoke();
             // The counters' memory is released when the consensus module closes.
             if (!context.commitPositionCounter().isClosed()) {
                 path.onConsensusCycle(
                         control.publishedPosition(),
                         context.commitPositionCounter().get());
+                loop.wakeAfter(deadlines.delayNs(times));
             }
             return work;
         });

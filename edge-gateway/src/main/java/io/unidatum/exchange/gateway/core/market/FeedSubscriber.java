@@ -3,6 +3,7 @@ package io.unidatum.exchange.gateway.core.market;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.unidatum.exchange.protocol.FeedLayout;
+import io.unidatum.exchange.runtime.duty.AeronClients;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class FeedSubscriber implements Agent {
         if (!isConnected()) {
             return 0;
         }
-        int work = aeron.conductorAgentInvoker().invoke();
+        int work = AeronClients.conduct(aeron);
         if (!aeron.isClosed() && inFlight.get() < MAX_IN_FLIGHT) {
             for (int i = 0; i < lines.size(); i++) {
                 work += lines.get(i).poll(aeron, nowNs);

@@ -66,7 +66,7 @@ final class PublisherSubscription {
         reset();
     }
 
-    /** Polls for messages, or subscribes if necessary. */
+    /** Polls for messages, or subscribes if necessary. Returns 0 unless another cycle is needed. */
     int poll(final Aeron aeron, final long nowNs) {
         if (subscription == null) {
             return subscribe(aeron, nowNs);
@@ -85,7 +85,8 @@ final class PublisherSubscription {
             unsubscribe(aeron);
             return subscribe(aeron, nowNs);
         }
-        return fragments;
+        // Heartbeats and repeated books arrive all the time, and must not keep the thread from resting.
+        return fragments == FRAGMENT_LIMIT ? fragments : 0;
     }
 
     /** Advances the attempt to subscribe, and returns the work count. */

@@ -80,6 +80,7 @@ public final class BinaryVerticle extends VerticleBase {
     private NetServer server;
     private PauseDetector pauses;
     private long shortestHeartbeatNs = Long.MAX_VALUE;
+    private boolean isTicking;
     private volatile int port;
     private volatile int sessions;
 
@@ -159,7 +160,6 @@ public final class BinaryVerticle extends VerticleBase {
         server = Sockets.server(vertx, host, settings.port, settings.tls, settings.logonTimeout);
         server.connectHandler(this::onConnected);
         server.exceptionHandler(ex -> LOGGER.debug("event=binary_not_connected reason={}", ex.toString()));
-        vertx.setPeriodic(TICK_MS, timer -> onTick());
         vertx.setPeriodic(MarketDataSessions.TICK_MS, timer -> marketData.onTick());
         return server.listen().onSuccess(listening -> port = listening.actualPort());
     }
@@ -250,6 +250,7 @@ public final class BinaryVerticle extends VerticleBase {
         random.nextBytes(nonce);
         final BinarySession session = new BinarySession(this, socket, nonce, settings, isProxied);
         sockets.add(session);
+        startTicks();
         socket.exceptionHandler(ex -> LOGGER.debug("event=binary_error reason={}", ex.toString()));
         socket.closeHandler(done -> onClosed(session));
         socket.handler(bytes -> {
@@ -332,6 +333,22 @@ public final class BinaryVerticle extends VerticleBase {
     private void drain() {
         commands.drainResponses();
         flush();
+    }
+
+    /** Ticks for as long as there are sockets, so that the loop of an unused port sleeps. */
+    private void startTicks() {
+        if (isTicking) {
+            return;
+        }
+        isTicking = true;
+        cluster.poll(System.nanoTime(), shortestHeartbeatNs);
+        vertx.setPeriodic(TICK_MS, timer -> {
+            onTick();
+            if (sockets.isEmpty()) {
+                isTicking = false;
+                vertx.cancelTimer(timer);
+            }
+        });
     }
 
     private void onTick() {

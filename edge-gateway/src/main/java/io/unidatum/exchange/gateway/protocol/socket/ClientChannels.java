@@ -79,9 +79,16 @@ public final class ClientChannels {
 
     private static WatchedLoop startTicks(final EventLoop loop) {
         final WatchedLoop watched = new WatchedLoop();
-        final Runnable tick = () -> watched.pauses().tick(watched.sockets().get());
-        loop.scheduleWithFixedDelay(tick, 0, PauseDetector.TICK_MS, TimeUnit.MILLISECONDS);
+        loop.execute(() -> tick(loop, watched));
         return watched;
+    }
+
+    /** A loop without connections ticks too, because new ones wait in the accept backlog during a pause. */
+    private static void tick(final EventLoop loop, final WatchedLoop watched) {
+        final int sockets = watched.sockets().get();
+        watched.pauses().tick(sockets);
+        final long delayMs = sockets > 0 ? PauseDetector.TICK_MS : PauseDetector.IDLE_TICK_MS;
+        loop.schedule(() -> tick(loop, watched), delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Registers a connection, on its event loop. Repeating this, as after an upgrade to HTTP/2, changes nothing. */

@@ -3,6 +3,7 @@ package io.unidatum.exchange.client.journal;
 import io.aeron.Aeron;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.runtime.duty.AeronClients;
 import io.unidatum.exchange.runtime.time.ProcessClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,11 +67,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         for (int i = 0; i < feeds.length; i++) {
             retryAtNs[i] = nextAeronNs;
         }
-        this.history = new HistoryCheck(
-                earlier -> CompletableFuture.supplyAsync(() -> ClusterSurvey.take(ctx.members, earlier), surveyThread),
-                merge.delivered(),
-                ctx.handler.storedPoint(),
-                nextAeronNs);
+        this.history = new HistoryCheck(this::survey, merge.delivered(), ctx.handler.storedPoint(), nextAeronNs);
         this.status =
                 new JournalReaderStatus(false, false, false, List.of(), ctx.startAfter, 0, -1, null, "not started");
     }
@@ -89,7 +86,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         final long nowNs = System.nanoTime();
         int work = 0;
         if (isAeronReady(nowNs)) {
-            work += aeron.conductorAgentInvoker().invoke();
+            work += AeronClients.conduct(aeron);
             // The call above closes the Aeron client if it has timed out after a long stall.
             if (ctx.live && !aeron.isClosed()) {
                 work += pollLive(nowNs);
@@ -116,7 +113,7 @@ public final class JournalReader implements Agent, AutoCloseable {
         close();
     }
 
-    /** Returns the reader's status, which {@link #doWork()} refreshes at least every 50 ms. Thread safe. */
+    /** Returns the reader's status, which {@link #doWork()} refreshes if it is older than 50 ms. Thread safe. */
     public JournalReaderStatus status() {
         return status;
     }
@@ -131,6 +128,14 @@ public final class JournalReader implements Agent, AutoCloseable {
             CloseHelper.quietClose(aeron);
             publishStatus();
         }
+    }
+
+    /** A leader announces the end of its journal to a live reader every second, which upholds a survey unasked. */
+    private CompletableFuture<ClusterSurvey> survey(final ClusterSurvey earlier) {
+        if (earlier != null && isLive) {
+            return CompletableFuture.completedFuture(earlier);
+        }
+        return CompletableFuture.supplyAsync(() -> ClusterSurvey.take(ctx.members, earlier), surveyThread);
     }
 
     private void checkHistory(final long nowNs) {

@@ -145,7 +145,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         nowNs = now;
         int work = 0;
         try {
-            work += session.poll();
+            work += pollSession();
             work += step();
         } catch (final JournalStopException ex) {
             throw ex;
@@ -156,7 +156,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
         if (stop != null) {
             throw stop;
         }
-        if (state != State.FOLLOWING && state != State.SUSPENDED && state != State.LOST && nowNs - deadlineNs > 0) {
+        if (!isSteady() && state != State.LOST && nowNs - deadlineNs > 0) {
             lose(problem.isEmpty() ? "no response from the archive at " + member.archiveControl() : problem);
         }
         return work;
@@ -200,6 +200,18 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
     public void close() {
         stopReplay();
         CloseHelper.quietCloseAll(stream, session);
+    }
+
+    /** A liveness check that brings no news is not counted as work, so that the thread goes on resting. */
+    private int pollSession() {
+        final boolean wasSteady = isSteady();
+        final long positionBefore = recordedPosition;
+        final int work = session.poll();
+        return wasSteady && recordedPosition == positionBefore ? 0 : work;
+    }
+
+    private boolean isSteady() {
+        return state == State.FOLLOWING || state == State.SUSPENDED;
     }
 
     private void stopReplay() {
@@ -249,7 +261,7 @@ final class MemberFeed implements ArchiveSession.Listener, AutoCloseable {
                 if (stream.channel() != null) {
                     requestReplay();
                 }
-                return 0;
+                return state == State.REPLAY_REQUESTED ? 1 : 0;
             case PROBING:
                 return probe();
             case FOLLOWING:

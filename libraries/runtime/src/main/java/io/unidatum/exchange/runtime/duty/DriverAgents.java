@@ -11,6 +11,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.CompositeAgent;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
  * Invokes the three agents of a media driver separately. Aeron's invoker always runs the sender first and all three
@@ -27,6 +28,7 @@ final class DriverAgents {
     private final Receiver receiver;
     private final Sender sender;
     private final DriverConductor conductor;
+    private final RingBuffer requests;
 
     /** Takes the agents of a driver that was launched in the invoker mode. */
     DriverAgents(final MediaDriver driver) {
@@ -35,6 +37,7 @@ final class DriverAgents {
         receiver = find(Receiver.class);
         sender = find(Sender.class);
         conductor = find(DriverConductor.class);
+        requests = (RingBuffer) read(DriverConductor.class, "toDriverCommands", conductor);
     }
 
     /** Reads packets, and returns a work count that mostly consists of their bytes. */
@@ -45,6 +48,12 @@ final class DriverAgents {
     /** Sends what the publications hold, and returns a work count that mostly consists of its bytes. */
     int send() {
         return drain(sender);
+    }
+
+    /** Whether a client's request waits for the conductor. */
+    boolean hasRequest() {
+        // The queue's memory is unmapped when the driver closes.
+        return invoker.isRunning() && requests.size() > 0;
     }
 
     /** Serves the clients' requests, the timers and flow control. */
@@ -80,18 +89,22 @@ final class DriverAgents {
         return 0;
     }
 
-    /** Aeron does not expose the agents. */
     private <A extends Agent> A find(final Class<A> type) {
+        return Arrays.stream((Agent[]) read(CompositeAgent.class, "agents", invoker.agent()))
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Aeron exposes neither the agents nor their queue. */
+    private static Object read(final Class<?> type, final String name, final Object owner) {
         try {
-            final Field field = CompositeAgent.class.getDeclaredField("agents");
+            final Field field = type.getDeclaredField(name);
             field.setAccessible(true);
-            return Arrays.stream((Agent[]) field.get(invoker.agent()))
-                    .filter(type::isInstance)
-                    .map(type::cast)
-                    .findFirst()
-                    .orElseThrow();
+            return field.get(owner);
         } catch (final ReflectiveOperationException ex) {
-            throw new IllegalStateException("the media driver's agents are not where they are expected", ex);
+            throw new IllegalStateException("the media driver's " + name + " are not where they are expected", ex);
         }
     }
 }

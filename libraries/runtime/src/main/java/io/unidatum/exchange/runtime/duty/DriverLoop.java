@@ -77,6 +77,7 @@ public final class DriverLoop implements AutoCloseable {
         this.group = group;
         this.restNs = restNs;
         idle = group.add(new SocketIdle(group, () -> pauseNs(this.restNs)));
+        idle.withTimersUpTo(WaitSchedule.NORMAL_WAIT_MS);
         pass = new DriverPass(group, idle);
         this.thread = threads.newThread(this::run);
         thread.setName(name);
@@ -165,7 +166,7 @@ public final class DriverLoop implements AutoCloseable {
     /**
      * Starts a media driver on this thread.
      *
-     * @param context of the driver; its threading mode is overridden. Custom endpoints must extend
+     * @param context of the driver; its threading mode and nano clock are overridden. Custom endpoints must extend
      *     {@link WatchedReceiveEndpoint} or {@link WatchedSendEndpoint}.
      */
     public MediaDriver launch(final MediaDriver.Context context) {
@@ -175,6 +176,7 @@ public final class DriverLoop implements AutoCloseable {
                 Objects.requireNonNullElse(context.sendChannelEndpointSupplier(), WatchedSendEndpoint::new);
         return call(() -> {
             final MediaDriver driver = MediaDriver.launch(context.threadingMode(ThreadingMode.INVOKER)
+                    .nanoClock(() -> group.driverTimeNs(System.nanoTime()))
                     .congestControlSupplier(LossWatch.supplier(pass::onLoss))
                     .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> ((WatchedReceiveEndpoint)
                                     receivers.newInstance(channel, dispatcher, status, ctx))

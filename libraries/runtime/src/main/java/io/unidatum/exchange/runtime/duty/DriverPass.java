@@ -10,7 +10,8 @@ import java.util.function.IntSupplier;
  *
  * <p>A thread that has slept finds little in the processor's caches, so even an agent without work costs it tens of
  * microseconds. A pass that only serves a few packets is therefore brief: it leaves the driver's conductor to a later
- * one, and skips the agents too if the packets were for another thread. Not thread safe.
+ * one, and skips the agents too if the packets were for another thread. Keep-alives concern only the driver, and do not
+ * invoke the agents either. Not thread safe.
  */
 final class DriverPass {
     /** The conductor detects lost packets, so this bounds the delay of their repair under light traffic. */
@@ -31,6 +32,9 @@ final class DriverPass {
     private int passedOnBytes;
     private int repairPasses;
     private boolean mayAgentsHaveWork;
+    private boolean hasSkippedAgents;
+    private long agentsDueNs;
+    private boolean hasKeepAlive;
 
     DriverPass(final WakeGroup group, final SocketIdle idle) {
         this.group = group;
@@ -52,6 +56,8 @@ final class DriverPass {
     }
 
     void onLoss() {
+        // The driver times its NAKs.
+        group.alert();
         repairPasses = REPAIR_PASSES;
     }
 
@@ -62,26 +68,34 @@ final class DriverPass {
         }
         idle.selectIfDue();
         final long nowNs = System.nanoTime();
-        final boolean isBrief = idle.takeOnlyPackets()
+        final boolean isForPackets = idle.takeOnlyPackets() && !group.isAlert(nowNs);
+        final boolean isBrief = isForPackets
                 && nowNs - conductedNs < CONDUCTOR_INTERVAL_NS
-                && workSinceConducted < DriverAgents.HEAVY_TRAFFIC
-                && !group.isAlert(nowNs);
+                && workSinceConducted < DriverAgents.HEAVY_TRAFFIC;
 
         passedOnBytes = 0;
+        hasKeepAlive = false;
         int work = withoutKeepAlives(driver.receive());
-        if (isBrief && isAllPassedOn(work) && !mayAgentsHaveWork) {
+        if (isBrief && isAllPassedOn(work) && !mayAgentsHaveWork && !hasKeepAlive) {
             workSinceConducted += work;
+            hasSkippedAgents = false;
             idle.limitNextWait(CONDUCTOR_INTERVAL_MS);
             return 0;
         }
 
-        work += invokeAgents();
-        work += withoutKeepAlives(driver.send());
-        if (isBrief) {
+        hasSkippedAgents = isForPackets && work == 0 && !mayAgentsHaveWork && tryPostponeAgents(nowNs);
+        work += hasSkippedAgents ? 0 : invokeAgents();
+        work += send();
+        // A heartbeat may have revealed a loss, which only the conductor finds.
+        if (isBrief && !hasKeepAlive) {
             workSinceConducted += work;
         } else {
             conductedNs = nowNs;
             workSinceConducted = 0;
+            if (driver.hasRequest()) {
+                // A client opens or closes a stream, in steps that wait for timers and for threads outside the group.
+                group.alert();
+            }
             work += driver.conduct();
         }
         if (repairPasses > 0) {
@@ -109,6 +123,31 @@ final class DriverPass {
         return false;
     }
 
+    /** Resumes the wait that a keep-alive has interrupted, unless it was about to end. */
+    private boolean tryPostponeAgents(final long nowNs) {
+        if (!hasSkippedAgents || idle.waitEndNs() - agentsDueNs < 0) {
+            agentsDueNs = idle.waitEndNs();
+        }
+        final long leftMs = TimeUnit.NANOSECONDS.toMillis(agentsDueNs - nowNs);
+        if (leftMs > 0) {
+            idle.limitNextWait(leftMs + 1);
+        }
+        return leftMs > 0;
+    }
+
+    /** The sender reads status messages after it has sent, and one may have opened a window. */
+    private int send() {
+        for (int round = 0; round < MAX_SENDING_ROUNDS; round++) {
+            final int all = driver.send();
+            final int work = withoutKeepAlives(all);
+            if (work > 0 || work == all) {
+                return work;
+            }
+        }
+        idle.wake();
+        return 0;
+    }
+
     private boolean isAllPassedOn(final int receivedBytes) {
         return receivedBytes > 0 && receivedBytes == passedOnBytes && receivedBytes < DriverAgents.HEAVY_TRAFFIC;
     }
@@ -119,10 +158,7 @@ final class DriverPass {
      */
     private int withoutKeepAlives(final int work) {
         final int keepAliveWork = idle.takeKeepAliveWork();
-        if (keepAliveWork > 0) {
-            // A heartbeat may have revealed a loss, and a status message may have opened a window.
-            idle.wake();
-        }
+        hasKeepAlive |= keepAliveWork > 0;
         return work - keepAliveWork;
     }
 

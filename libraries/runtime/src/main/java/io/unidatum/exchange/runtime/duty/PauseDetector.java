@@ -10,6 +10,8 @@ import org.agrona.concurrent.NanoClock;
 public final class PauseDetector {
     /** The interval at which the thread is to tick. It may tick more often. */
     public static final long TICK_MS = 50;
+    /** The interval that suffices for a thread without sockets, whose input nobody waits for. */
+    public static final long IDLE_TICK_MS = 200;
 
     /** A shorter delay is no pause. It fits many times into the margin between a deadline and a request's memory. */
     public static final long MIN_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -24,6 +24,7 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     private int keepAliveWork;
     private boolean hasFoundPacket;
     private long selectedNs = System.nanoTime();
+    private long waitEndNs = selectedNs;
 
     SocketIdle(final WakeGroup group, final LongSupplier restNs) {
         super(group, restNs);
@@ -87,8 +88,14 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
         return !takeWakeUp() && hasFoundPacket;
     }
 
+    /** Returns when the last wait was to time out. */
+    long waitEndNs() {
+        return waitEndNs;
+    }
+
     @Override
     void await(final long timeoutMs) {
+        waitEndNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try {
             hasFoundPacket = selector.select(ON_SELECTED, timeoutMs) > 0;
             selectedNs = System.nanoTime();

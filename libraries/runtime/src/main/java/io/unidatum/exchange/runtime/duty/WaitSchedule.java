@@ -9,15 +9,12 @@ import java.util.concurrent.TimeUnit;
  * or when work appears to have waited for a timeout.
  *
  * <p>Heartbeats look like such work, and would keep an idle process polling. So while its group is not
- * {@linkplain WakeGroup#alert alert}, a thread uses no short waits, and its waits grow with its idle time. Confined to
- * the waiting thread.
+ * {@linkplain WakeGroup#alert alert}, a thread uses no short waits, and soon sleeps from one {@link Pulse} to the next.
+ * Confined to the waiting thread.
  */
 final class WaitSchedule {
     static final long SHORT_WAIT_MS = 1;
     static final long NORMAL_WAIT_MS = 10;
-
-    /** The longest wait at rest. It equals the interval of Aeron's heartbeats. */
-    static final long RESTING_WAIT_MS = 100;
 
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long POLLING_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -79,9 +76,15 @@ final class WaitSchedule {
         return ++timeoutsWithWork >= TIMEOUTS_WITH_WORK_TO_ALERT;
     }
 
-    /** Returns the timeout while the group is at rest. A timer that work has started takes at most twice its time. */
-    long restingTimeoutMs(final long nowNs) {
-        return Math.min(RESTING_WAIT_MS, Math.max(NORMAL_WAIT_MS, TimeUnit.NANOSECONDS.toMillis(nowNs - workedNs)));
+    /**
+     * Returns the timeout while the group is at rest.
+     *
+     * @param timersMs a timer that work has started takes at most twice its time if it is no longer than this.
+     */
+    long restingTimeoutMs(final long nowNs, final long timersMs) {
+        final long idleMs = TimeUnit.NANOSECONDS.toMillis(nowNs - workedNs);
+        final long pulseMs = Pulse.timeoutMs(nowNs);
+        return idleMs < timersMs ? Math.min(pulseMs, Math.max(NORMAL_WAIT_MS, idleMs)) : pulseMs;
     }
 
     /** Returns the timeout while the group is alert. */

@@ -8,8 +8,8 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * A group of threads that pass work to each other through shared memory. Each uses an idle strategy from the group, so
  * that a thread that has done work wakes the waiting ones. Orders therefore never wait for a timeout, and the group is
- * normally at rest: its threads sleep for up to 100 ms. It becomes {@linkplain #alert alert} for work that depends on
- * timers or polling, such as a handshake or an election. Thread safe.
+ * normally at rest: its threads sleep until the next {@link Pulse}. It becomes {@linkplain #alert alert} for work that
+ * depends on timers or polling, such as a handshake or an election. Thread safe.
  */
 public final class WakeGroup {
     private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -62,6 +62,19 @@ public final class WakeGroup {
 
     boolean isAlert(final long nowNs) {
         return nowNs - alertUntilNs < 0;
+    }
+
+    /**
+     * Returns the time for the media driver's timers. At rest it advances only with the pulse, so that the heartbeats
+     * and status messages of all streams become due together. It does not go back when an alert ends.
+     */
+    long driverTimeNs(final long nowNs) {
+        final long untilNs = alertUntilNs;
+        if (nowNs - untilNs < 0) {
+            return nowNs;
+        }
+        final long pulseNs = Pulse.lastNs(nowNs);
+        return pulseNs - untilNs > 0 ? pulseNs : untilNs;
     }
 
     long maxWaitMs() {

@@ -14,12 +14,15 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Any thread may wake this one; the methods of {@link IdleStrategy} are confined to the owning thread.
  */
 public abstract class WakingIdle implements IdleStrategy {
+    /** The next pulse serves a longer timer within twice its time. */
+    private static final long DEFAULT_TIMERS_MS = 80;
+
     private final WakeGroup group;
     private final LongSupplier restNs;
     private final WaitSchedule schedule;
 
     private BooleanSupplier sparesDriver = () -> false;
-    private boolean hasTimers = true;
+    private long timersMs = DEFAULT_TIMERS_MS;
     private boolean hasWorked = true;
     private boolean wasWoken;
     private boolean mayRest;
@@ -52,9 +55,14 @@ public abstract class WakingIdle implements IdleStrategy {
         return this;
     }
 
-    /** Omits the short waits after work, for a thread that starts no timers. Must be called before it starts. */
-    public final WakingIdle withoutTimers() {
-        hasTimers = false;
+    /**
+     * Limits the growing waits after work, for a thread whose work starts only short timers. Must be called before the
+     * thread starts.
+     *
+     * @param longestMs the longest timer that must not wait for the next pulse; 0 if there is none.
+     */
+    public final WakingIdle withTimersUpTo(final long longestMs) {
+        timersMs = longestMs;
         return this;
     }
 
@@ -207,6 +215,6 @@ public abstract class WakingIdle implements IdleStrategy {
         if (group.isAlert(nowNs)) {
             return schedule.timeoutMs(nowNs);
         }
-        return hasTimers ? schedule.restingTimeoutMs(nowNs) : WaitSchedule.RESTING_WAIT_MS;
+        return schedule.restingTimeoutMs(nowNs, timersMs);
     }
 }

@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -81,6 +82,16 @@ public class WatchedSendEndpoint extends SendChannelEndpoint {
             sockets.onKeepAlive(length);
         }
         super.onStatusMessage(msg, buffer, length, srcAddress, conductorProxy);
+    }
+
+    @Override
+    public void onNakMessage(
+            final NakFlyweight msg, final UnsafeBuffer buffer, final int length, final InetSocketAddress srcAddress) {
+        if (sockets != null) {
+            // The driver ignores a repeated NAK until a timer has expired.
+            sockets.alertGroup();
+        }
+        super.onNakMessage(msg, buffer, length, srcAddress);
     }
 
     private boolean isHeartbeat(final ByteBuffer buffer) {

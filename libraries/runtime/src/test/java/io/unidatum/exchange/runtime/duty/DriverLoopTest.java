@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +43,7 @@ class DriverLoopTest {
     private static final int STREAM = 7;
 
     private final AtomicBoolean dropsNextMessage = new AtomicBoolean();
+    private final Map<Long, Integer> heartbeatsByTime = new ConcurrentHashMap<>();
     private volatile Thread lastSender;
     private DriverLoop loop;
     private MediaDriver driver;
@@ -206,6 +209,33 @@ class DriverLoopTest {
     }
 
     @Test
+    void shouldSendTheHeartbeatsOfAllStreamsAtThePulse() {
+        final String channel = "aeron:udp?term-length=64k|endpoint=127.0.0.1:" + quietPort();
+        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            for (int stream = 1; stream <= 3; stream++) {
+                aeron.addSubscription(channel, stream);
+                await().until(aeron.addPublication(channel, stream)::isConnected);
+            }
+            await().until(() -> !loop.group().isAlert(System.nanoTime()));
+
+            await().until(() -> heartbeatsByTime.entrySet().stream()
+                    .anyMatch(entry -> entry.getKey() == Pulse.lastNs(entry.getKey()) && entry.getValue() == 3));
+        }
+    }
+
+    @Test
+    void shouldBecomeAlertWhenAClientOpensAStream() {
+        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
+            await().until(() -> !loop.group().isAlert(System.nanoTime()));
+            final long restingNs = System.nanoTime();
+
+            aeron.addSubscription("aeron:ipc", STREAM);
+
+            assertThat(loop.group().isAlert(restingNs)).isTrue();
+        }
+    }
+
+    @Test
     void shouldStepTheAgentsBeforeOneThatWaits() {
         final IdleStrategy inPlace = loop.waitInPlace();
         final int[] steps = new int[2];
@@ -311,6 +341,8 @@ class DriverLoopTest {
                             == HeaderFlyweight.HDR_TYPE_DATA;
             if (isMessage) {
                 lastSender = Thread.currentThread();
+            } else if (buffer.remaining() == DataHeaderFlyweight.HEADER_LENGTH) {
+                heartbeatsByTime.merge(context.senderCachedNanoClock().nanoTime(), 1, Integer::sum);
             }
             return isMessage && dropsNextMessage.getAndSet(false) ? buffer.remaining() : super.send(buffer);
         }

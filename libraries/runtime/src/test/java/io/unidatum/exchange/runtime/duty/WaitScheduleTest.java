@@ -50,9 +50,21 @@ class WaitScheduleTest {
 
     @Test
     void shouldLengthenItsWaitsQuicklyAtRest() {
-        assertThat(schedule.restingTimeoutMs(0)).isEqualTo(10);
-        assertThat(schedule.restingTimeoutMs(40 * MS)).isEqualTo(40);
-        assertThat(schedule.restingTimeoutMs(60_000 * MS)).isEqualTo(100);
+        assertThat(schedule.restingTimeoutMs(0, 80)).isEqualTo(10);
+        assertThat(schedule.restingTimeoutMs(40 * MS, 80)).isEqualTo(40);
+        assertThat(schedule.restingTimeoutMs(600 * Pulse.INTERVAL_NS + MS, 80)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldSleepUntilThePulseOnceItsTimersHavePassed() {
+        assertThat(schedule.restingTimeoutMs(0, 10)).isEqualTo(10);
+        assertThat(schedule.restingTimeoutMs(10 * MS, 10)).isEqualTo(91);
+        assertThat(schedule.restingTimeoutMs(MS, 0)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldNotSleepThroughAPulse() {
+        assertThat(schedule.restingTimeoutMs(70 * MS, 80)).isEqualTo(31);
     }
 
     @Test
