@@ -55,9 +55,12 @@ public record GatewayRequestId(long high, long low, boolean isRandom) {
         return ofBytes(Sha256.of(parts.array()), isRandom);
     }
 
-    /** Returns a 64-bit digest of the id. XOR is sufficient, because the bits are already uniformly distributed. */
+    /**
+     * Returns a 64-bit digest of the id, unless no retry can have it. XOR is sufficient, because the bits are already
+     * uniformly distributed.
+     */
     long fingerprint() {
-        return high ^ low;
+        return isRandom ? OrderAdmission.NO_FINGERPRINT : high ^ low;
     }
 
     private static GatewayRequestId ofBytes(final byte[] bytes, final boolean isRandom) {

@@ -40,9 +40,6 @@ public final class IdempotentOrders {
     private final SaleByAmount sales;
     private final EarlierOrders earlier;
 
-    /** An election prolongs the time for which the cluster remembers a request. */
-    private final RecentRequestIds recentIds = new RecentRequestIds(2 * (int) OrderEntry.RETRY_REACH.toSeconds());
-
     public IdempotentOrders(
             final OrderEntry entry,
             final ReadModel readModel,
@@ -153,7 +150,7 @@ public final class IdempotentOrders {
 
     private CompletableFuture<Outcome> attempt(final Retry retry, final String key, final int rejects) {
         final CommandOrigin origin = retry.request().origin(key);
-        if (recentIds.use(origin.requestId())) {
+        if (entry.recentIds().use(origin.requestId())) {
             // The cluster may replay an outcome, after which the order can need another command under a derived id.
             origin.turn().hold();
         }

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * Sends order requests to the cluster and completes them once committed. {@link OrderAdapter} fits a request to the
@@ -47,6 +46,9 @@ public final class OrderEntry {
     private final OrderAdapter adapter;
     private final OrderReadBack readBack;
     private final OrderDryRuns dryRuns;
+
+    /** An election prolongs the time for which the cluster remembers a request. */
+    private final RecentRequestIds recentIds = new RecentRequestIds(RETRY_REACH.multipliedBy(2), System::nanoTime);
 
     public OrderEntry(
             final OrderAdmission admission,
@@ -186,14 +188,15 @@ public final class OrderEntry {
         final List<BatchEntry> entries =
                 requested.stream().map(adapter::batchEntry).toList();
         final int count = (int) entries.stream().filter(BatchEntry::isOrder).count();
-        final long fingerprint = IntStream.range(0, entries.size())
-                .filter(i -> entries.get(i).isOrder())
-                .mapToLong(i -> origin.requestId().part(i).fingerprint())
-                .sum();
         final EncodedCommand.Header header = sender.header(origin, count == 0 ? Access.CANCEL : Access.TRADE, count);
         final List<EncodedCommand> commands = new ArrayList<>(entries.size());
+        long fingerprint = 0;
         for (int i = 0; i < entries.size(); i++) {
-            final EncodedCommand command = encode(header.part(i), entries.get(i));
+            final EncodedCommand.Header part = header.part(i);
+            if (entries.get(i).isOrder()) {
+                fingerprint += part.origin().requestId().fingerprint();
+            }
+            final EncodedCommand command = encode(part, entries.get(i));
             if (command != null) {
                 commands.add(command);
             }
@@ -263,6 +266,11 @@ public final class OrderEntry {
     /** Whether this gateway remembers having sent an order under the same request id. */
     public boolean hasSent(final CommandOrigin origin) {
         return admission.hasAdmitted(origin.requestId());
+    }
+
+    /** The ids of the {@link IdempotentOrders} of all protocols. */
+    RecentRequestIds recentIds() {
+        return recentIds;
     }
 
     /** Returns the number of seconds after which the cluster has forgotten a request that it has just answered. */

@@ -1,28 +1,57 @@
 package io.unidatum.exchange.gateway.core.orders;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.agrona.concurrent.NanoClock;
 
 /**
- * Tells whether this gateway may have sent a request id recently, in constant memory. It never misses an id, but takes
- * one for another that shares its slot. Thread safe.
+ * Tells whether this gateway may have sent a request id recently, in 8 MiB. It never misses an id. It takes a new id
+ * for a known one about once in a hundred at 20,000 ids a second, and more often at higher rates. Thread safe.
+ *
+ * <p>Time is divided into periods of the window's length. The present period and the previous one each have a Bloom
+ * filter, in which an id sets four bits of one word. A word also names its period, so nothing needs clearing.
  */
 final class RecentRequestIds {
-    private static final int SLOTS = 1 << 17;
+    private static final int WORDS_PER_PERIOD = 1 << 19;
+    private static final int BITS_PER_ID = 4;
+    private static final int FILTER_BITS = 56;
+    private static final long FILTER_MASK = (1L << FILTER_BITS) - 1;
 
-    /** For each slot, the second since {@link #startNs} until which it counts as used. */
-    private final AtomicIntegerArray usedUntil = new AtomicIntegerArray(SLOTS);
+    /** The words of even and odd periods alternate, so that an id's two words share a cache line. */
+    private final AtomicLongArray words = new AtomicLongArray(2 * WORDS_PER_PERIOD);
 
-    private final long startNs = System.nanoTime();
-    private final int windowSeconds;
+    private final NanoClock clock;
+    private final long startNs;
+    private final long windowNs;
 
-    RecentRequestIds(final int windowSeconds) {
-        this.windowSeconds = windowSeconds;
+    RecentRequestIds(final Duration window, final NanoClock clock) {
+        this.clock = clock;
+        this.startNs = clock.nanoTime();
+        this.windowNs = window.toNanos();
     }
 
     /** Records a use of an id, which is a hash or random, and returns whether it may have had one in the window. */
     boolean use(final GatewayRequestId id) {
-        final int now = (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-        return usedUntil.getAndSet((int) id.low() & SLOTS - 1, now + windowSeconds + 1) > now;
+        final long period = (clock.nanoTime() - startNs) / windowNs;
+        final int present = 2 * ((int) id.low() & WORDS_PER_PERIOD - 1) + (int) (period & 1);
+        final long bits = bitsOf(id);
+        final long before = words.getAndAccumulate(present, period << FILTER_BITS | bits, RecentRequestIds::merge);
+        return contains(before, period, bits) || contains(words.get(present ^ 1), period - 1, bits);
+    }
+
+    private static long bitsOf(final GatewayRequestId id) {
+        long bits = 0;
+        for (int i = 0; i < BITS_PER_ID; i++) {
+            bits |= 1L << (id.high() >>> i * Short.SIZE & 0xffff) % FILTER_BITS;
+        }
+        return bits;
+    }
+
+    private static long merge(final long word, final long added) {
+        return (word & ~FILTER_MASK) == (added & ~FILTER_MASK) ? word | added : added;
+    }
+
+    private static boolean contains(final long word, final long period, final long bits) {
+        return (word & (~FILTER_MASK | bits)) == (period << FILTER_BITS | bits);
     }
 }

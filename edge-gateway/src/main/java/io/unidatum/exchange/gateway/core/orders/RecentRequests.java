@@ -1,12 +1,13 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
  * Remembers the requests that this gateway has admitted within the retry window, so that the rate limit does not hide
  * the outcome of a request from its retry.
  *
- * <p>It is a set-associative cache of fixed size. Under heavy load it forgets the oldest requests early, and their
+ * <p>It is a set-associative cache of a million entries. Under heavy load it forgets the oldest requests early, and their
  * retries then count like new requests. Thread safe.
  */
 final class RecentRequests {
@@ -17,12 +18,23 @@ final class RecentRequests {
     static final int MAX_FREE_RETRIES = 3;
 
     private static final int WAYS = 8;
-    private static final int SETS = 1 << 15;
+    private static final int SETS = 1 << 17;
     private static final int ABSENT = -1;
 
-    private final long[] fingerprints = new long[SETS * WAYS];
-    private final long[] expiriesNs = new long[SETS * WAYS];
-    private final byte[] freeRetries = new byte[SETS * WAYS];
+    /** An entry has the upper half of the fingerprint, then the tick of its expiry, and then its free retries. */
+    private static final long FINGERPRINT_MASK = -1L << Integer.SIZE;
+
+    private static final int RETRY_BITS = 2;
+    private static final long RETRY_MASK = (1 << RETRY_BITS) - 1;
+
+    /** The 30 bits of an expiry last for eight years. */
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final long WINDOW_TICKS = OrderEntry.DEDUPLICATION_WINDOW.toNanos() / TICK_NS;
+
+    /** The entries of a set are in order, the newest first. */
+    private final long[] entries = new long[SETS * WAYS];
+
     private final NanoClock clock;
     private final long startNs;
 
@@ -33,11 +45,10 @@ final class RecentRequests {
 
     /** Records a request that has been counted against the rate limit. */
     synchronized void add(final long fingerprint) {
+        final int first = firstSlot(fingerprint);
         final int known = find(fingerprint);
-        final int slot = known == ABSENT ? oldestInSet(fingerprint) : known;
-        fingerprints[slot] = fingerprint;
-        expiriesNs[slot] = elapsedNs() + OrderEntry.DEDUPLICATION_WINDOW.toNanos();
-        freeRetries[slot] = MAX_FREE_RETRIES;
+        System.arraycopy(entries, first, entries, first + 1, known == ABSENT ? WAYS - 1 : known - first);
+        entries[first] = fingerprint & FINGERPRINT_MASK | (tick() + WINDOW_TICKS) << RETRY_BITS | MAX_FREE_RETRIES;
     }
 
     synchronized boolean contains(final long fingerprint) {
@@ -47,39 +58,29 @@ final class RecentRequests {
     /** Uses up one of a request's free retries; false if it is unknown or has none left. */
     synchronized boolean tryRetry(final long fingerprint) {
         final int slot = find(fingerprint);
-        if (slot == ABSENT || freeRetries[slot] == 0) {
+        if (slot == ABSENT || (entries[slot] & RETRY_MASK) == 0) {
             return false;
         }
-        freeRetries[slot]--;
+        entries[slot]--;
         return true;
     }
 
     private int find(final long fingerprint) {
         final int first = firstSlot(fingerprint);
         for (int slot = first; slot < first + WAYS; slot++) {
-            if (fingerprints[slot] == fingerprint && expiriesNs[slot] > elapsedNs()) {
+            final long entry = entries[slot];
+            if (((entry ^ fingerprint) & FINGERPRINT_MASK) == 0 && (entry & ~FINGERPRINT_MASK) >>> RETRY_BITS > tick()) {
                 return slot;
             }
         }
         return ABSENT;
     }
 
-    private int oldestInSet(final long fingerprint) {
-        final int first = firstSlot(fingerprint);
-        int oldest = first;
-        for (int slot = first + 1; slot < first + WAYS; slot++) {
-            if (expiriesNs[slot] < expiriesNs[oldest]) {
-                oldest = slot;
-            }
-        }
-        return oldest;
-    }
-
     private static int firstSlot(final long fingerprint) {
         return (int) (fingerprint & (SETS - 1)) * WAYS;
     }
 
-    private long elapsedNs() {
-        return clock.nanoTime() - startNs;
+    private long tick() {
+        return (clock.nanoTime() - startNs) / TICK_NS;
     }
 }

@@ -2,6 +2,7 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,15 @@ class RecentRequestsTest {
         assertThat(recent.tryRetry(7)).isTrue();
         nowNs.incrementAndGet();
         assertThat(recent.tryRetry(7)).isFalse();
+    }
+
+    @Test
+    void shouldKnowNearlyAllRequestsOfAWindowAtFullSpeed() {
+        final int count = 20_000 * (int) OrderEntry.DEDUPLICATION_WINDOW.toSeconds();
+        new SplittableRandom(1).longs(count).forEach(recent::add);
+
+        assertThat(new SplittableRandom(1).longs(count).filter(recent::contains).count())
+                .isGreaterThan(count * 99L / 100);
     }
 
     @Test
