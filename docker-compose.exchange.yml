@@ -75,7 +75,7 @@ x-node: &node
   shm_size: ${NODE_SHM_SIZE:-1g}
   deploy: &node-deploy
     resources:
-      limits: {cpus: "${NODE_CPUS:-2}", memory: "${NODE_MEMORY:-2g}"}
+      limits: {cpus: "${NODE_CPUS:-2}", memory: "${NODE_MEMORY:-3g}"}
   healthcheck:
     <<: *healthcheck
     # A node that is replaying its log responds with 200 too, but the cluster cannot yet do without another one.

@@ -420,8 +420,10 @@ groups:
   - name: capacity
     rules:
       - alert: CapacityNearlyFull
-        # Deposit ids are a sliding window, which is normally full.
-        expr: max by (exchange, resource) (exchange_capacity_used{resource!="deposit_ids"} / exchange_capacity_limit) >= 0.8
+        # Deposit ids are a sliding window, which is normally full. Pacing keeps requests below 80 %.
+        expr: >-
+          max by (exchange, resource) (exchange_capacity_used{resource!="deposit_ids"} / exchange_capacity_limit) >= 0.8
+          or max by (exchange, resource) (exchange_capacity_used{resource="requests"} / exchange_capacity_limit) >= 0.6
         for: 1m
         labels: {severity: page}
         annotations:

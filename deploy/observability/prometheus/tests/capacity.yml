@@ -20,6 +20,21 @@ tests:
               summary: The exchange uses 80% of its limit of orders
               runbook: docs/operators/runbook.md#capacity
 
+  - name: remembered requests reach 60 % of their limit
+    interval: 1m
+    input_series:
+      - {series: 'exchange_capacity_used{instance="a", resource="requests"}', values: '59 59 59 60 60 60'}
+      - {series: 'exchange_capacity_limit{instance="a", resource="requests"}', values: '100+0x5'}
+    alert_rule_test:
+      - {alertname: CapacityNearlyFull, eval_time: 2m, exp_alerts: []}
+      - alertname: CapacityNearlyFull
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {resource: requests, severity: page}
+            exp_annotations:
+              summary: The exchange uses 60% of its limit of requests
+              runbook: docs/operators/runbook.md#capacity
+
   - name: a gateway reaches 80 % of its sockets, subscriptions and buffers
     interval: 1m
     input_series:

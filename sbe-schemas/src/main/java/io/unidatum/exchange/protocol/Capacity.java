@@ -19,8 +19,10 @@ public record Capacity(
     /** All zeros. In a SetCapacity command, a zero leaves its limit unchanged. */
     public static final Capacity NONE = of(resource -> 0);
 
-    /** The highest limits. They apply until an operator sets others. */
-    public static final Capacity MAXIMUM = of(Resource::maximum);
+    private static final Capacity MAXIMUM = of(Resource::maximum);
+
+    /** The limits that apply until an operator sets others. They are the highest ones before encoding version 14. */
+    public static final Capacity INITIAL = MAXIMUM.with(Resource.REQUESTS, 1 << 21);
 
     private static final int RESERVE_DIVISOR = 8;
     private static final int USUAL_SHARES = 1024;
@@ -39,6 +41,11 @@ public record Capacity(
                 counts.applyAsLong(Resource.WITHDRAWALS),
                 counts.applyAsLong(Resource.REQUESTS),
                 counts.applyAsLong(Resource.DEPOSIT_IDS));
+    }
+
+    /** Returns the highest limits that an operator can set at an encoding version. */
+    public static Capacity maximum(final int encodingVersion) {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS ? MAXIMUM : INITIAL;
     }
 
     public static Capacity decode(final ResourceCountsDecoder decoder) {
@@ -90,6 +97,11 @@ public record Capacity(
     /** Returns the larger number for each resource. */
     public Capacity max(final Capacity other) {
         return of(resource -> Math.max(get(resource), other.get(resource)));
+    }
+
+    /** Returns the smaller number for each resource. */
+    public Capacity min(final Capacity other) {
+        return of(resource -> Math.min(get(resource), other.get(resource)));
     }
 
     /**

@@ -21,7 +21,7 @@ public enum Resource {
     /** Open withdrawals. */
     WITHDRAWALS(1 << 16),
     /** Requests whose outcomes are stored so that retries can be recognised. Each takes the same amount of memory. */
-    REQUESTS(1 << 21),
+    REQUESTS(16_000_000),
     /** Ids of recent deposits. The ledger has the older ones. */
     DEPOSIT_IDS(1 << 26);
 
@@ -31,7 +31,7 @@ public enum Resource {
         this.maximum = maximum;
     }
 
-    /** The highest limit that an operator can set. */
+    /** The highest limit that an operator can set at the newest encoding version. */
     public long maximum() {
         return maximum;
     }

@@ -10,14 +10,8 @@ public final class EngineLimits {
     /** The maximum time by which a command's validUntil may be ahead of cluster time. */
     public static final long MAX_VALID_UNTIL_AHEAD_NS = ProtocolLimits.MAX_WINDOW_NS;
 
-    /**
-     * The capacity of the request store. Each request takes 144 bytes. The store fills up at 2,500,000 requests per
-     * second if each is valid for 0.8 s, or at 70,000 requests per second if each is valid for 30 s.
-     */
+    /** The capacity of the request store before encoding version 10, from which operators set it. */
     public static final int MAX_REMEMBERED_REQUESTS = 1 << 21;
-
-    /** The hard limit on stored requests, including those that are admitted after the normal limit is reached. */
-    public static final int MAX_STORED_REQUESTS = 1 << 22;
 
     /**
      * The sum of the windows of all gateways that number their commands, and likewise that of all accounts. An outcome

@@ -2,7 +2,6 @@ package io.unidatum.exchange.engine.dispatch;
 
 import static io.unidatum.exchange.engine.state.accounts.AccountRecords.NO_ACCOUNT;
 
-import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.state.ExchangeState;
 import io.unidatum.exchange.engine.state.requests.RequestStore;
@@ -21,6 +20,9 @@ import io.unidatum.exchange.sbe.order.RequestWithdrawalDecoder;
  *
  * <p>From encoding version 12 on, all requests beyond the first half of the store are counted in this way. Of the room
  * between that half and the reserve, a firm may hold as much as remains free, so a flood leaves room for busy ones.
+ *
+ * <p>From version 14 on, that room is handed out at a pace. A burst would otherwise take all of it, and every firm
+ * would then be refused until the burst's requests expire.
  */
 final class RequestAdmission {
     /** Protective commands, such as cancels, are still stored until the store exceeds its limit by a quarter. */
@@ -28,6 +30,12 @@ final class RequestAdmission {
 
     /** Orders of the binary port are remembered for longer while less than a quarter of the store is in use. */
     private static final int SPARE_ROOM_DIVISOR = 4;
+
+    /** Essential commands are stored up to this multiple of the highest limit, which the store's index can hold. */
+    private static final int ESSENTIAL_FACTOR = 2;
+
+    /** One slice of time may use at most this part of the free room, so some is always left for the next slice. */
+    private static final int PACE_DIVISOR = 128;
 
     enum Verdict {
         REMEMBER,
@@ -68,17 +76,29 @@ final class RequestAdmission {
             return Verdict.REMEMBER;
         }
         if (isEssential(command)) {
-            return requests.size() < EngineLimits.MAX_STORED_REQUESTS ? Verdict.REMEMBER : Verdict.REFUSE;
+            final long maxStored = ESSENTIAL_FACTOR * state.capacity.maximum().requests();
+            return requests.size() < maxStored ? Verdict.REMEMBER : Verdict.REFUSE;
         }
         final long firm = firmOf(command);
         final long free = sharedOut - requests.reserveUsed();
-        if (firm != 0
-                && free + limits.reserve(Resource.REQUESTS) > 0
-                && requests.reserveUsedBy(firm) < Math.max(free, limits.share(Resource.REQUESTS))) {
+        final long held = requests.reserveUsedBy(firm);
+        final boolean fitsShared = state.pacesRequests() ? isWithinPace(command, held, free, sharedOut) : held < free;
+        final boolean fitsReserve =
+                held < limits.share(Resource.REQUESTS) && free + limits.reserve(Resource.REQUESTS) > 0;
+        if (firm != 0 && (fitsShared || fitsReserve)) {
             return Verdict.REMEMBER_IN_RESERVE;
         }
         // Executing such a command twice cannot spend funds.
         return isProtective ? Verdict.EXECUTE_ONLY : Verdict.REFUSE;
+    }
+
+    /**
+     * Whether the present slice of time has room for a firm's request. The more a firm holds, the earlier it must stop,
+     * so the rest of each slice goes to the firms that hold less. A firm that holds half of the room gets no more.
+     */
+    private boolean isWithinPace(final Command command, final long held, final long free, final long sharedOut) {
+        final long room = Math.max(0, free) * (sharedOut - 2 * held) / sharedOut;
+        return (long) state.requests.chargedInSlice(command.now()) * PACE_DIVISOR < room;
     }
 
     /**

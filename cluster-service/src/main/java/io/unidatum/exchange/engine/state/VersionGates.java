@@ -421,6 +421,11 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
 
+    /** Whether the shared part of the request store is handed out at a pace, and not as fast as it is asked for. */
+    public final boolean pacesRequests() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
     /** Whether a new API key records who has created it. */
     public final boolean recordsKeyOwners() {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;

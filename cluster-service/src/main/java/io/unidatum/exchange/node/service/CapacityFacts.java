@@ -34,7 +34,7 @@ public record CapacityFacts(Capacity limits, Capacity usage, int markets, boolea
 
     /** Whether capacity limits have been set. They are supported from encoding version 10 on. */
     public boolean isLimited() {
-        return !limits.equals(Capacity.MAXIMUM);
+        return !limits.equals(Capacity.INITIAL);
     }
 
     public CapacityFacts withLimits(final Capacity newLimits) {

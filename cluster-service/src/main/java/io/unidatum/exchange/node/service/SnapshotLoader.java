@@ -43,7 +43,7 @@ final class SnapshotLoader {
             if (fragments == 0 && isOver && !machine.isSnapshotComplete()) {
                 throw new IllegalStateException("the snapshot ends before its last message");
             }
-            if (!isCapacityReported && !machine.capacity().equals(Capacity.MAXIMUM)) {
+            if (!isCapacityReported && !machine.capacity().equals(Capacity.INITIAL)) {
                 isCapacityReported = true;
                 onCapacity.accept(CapacityFacts.of(machine));
             }

@@ -63,7 +63,7 @@ class AuditTest {
         add(1001, c -> c.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "why"));
         add(0, c -> c.setConsumer("other", true, "why"));
         add(0, c -> c.setRetention(EngineFixture.SECOND, 1));
-        add(0, c -> c.setCapacity(Capacity.MAXIMUM));
+        add(0, c -> c.setCapacity(Capacity.INITIAL));
         add(1001, c -> c.setAccountLimits(0, 1, 2, 3));
         add(1001, c -> c.setSubAccount(0, "desk"));
         add(0, c -> c.setVolumeTier(0, 1, 1));

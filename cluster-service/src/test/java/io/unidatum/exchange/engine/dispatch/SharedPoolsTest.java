@@ -16,6 +16,7 @@ import io.unidatum.exchange.engine.fixture.Response;
 import io.unidatum.exchange.engine.state.requests.Senders;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.CommandRules;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.Resource;
 import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.testing.Slow;
@@ -116,19 +117,21 @@ class SharedPoolsTest {
         }
     }
 
+    /** From version 14 on, the others are paced too; see {@link RequestPacingTest}. */
     @Test
     @Slow
     void shouldRememberManyRequestsOfOthersWhileOneFirmFloodsTheStoreWithCancels() {
-        accept(exchange.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.REQUESTS, 1_280))));
+        final MarketFixture unpaced = new MarketFixture(EncodingVersions.CUTOFFS);
+        accept(unpaced.exchange.operate(c -> c.setCapacity(Capacity.NONE.with(Resource.REQUESTS, 1_280))));
         for (int i = 0; i < 1_700; i++) {
-            assertThat(exchange.cancel(MAKER, 1).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
+            assertThat(unpaced.exchange.cancel(MAKER, 1).reason()).isEqualTo(RejectReason.UNKNOWN_ORDER);
         }
-        assertThat(market.sell("1", "100").reason()).isEqualTo(OVERLOADED);
+        assertThat(unpaced.sell("1", "100").reason()).isEqualTo(OVERLOADED);
 
         for (int i = 0; i < 100; i++) {
-            accept(market.buy("1", "90"));
+            accept(unpaced.buy("1", "90"));
         }
-        ModelReplay.assertAgrees(exchange);
+        ModelReplay.assertAgrees(unpaced.exchange);
     }
 
     private void openForLargeFirms() {

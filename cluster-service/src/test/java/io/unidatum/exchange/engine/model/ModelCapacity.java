@@ -20,7 +20,7 @@ final class ModelCapacity {
 
     private final ModelExchange exchange;
     private final ModelState state;
-    private Capacity limits = Capacity.MAXIMUM;
+    private Capacity limits = Capacity.INITIAL;
     private long forgottenDepositSequence;
 
     ModelCapacity(final ModelExchange exchange) {
@@ -37,7 +37,9 @@ final class ModelCapacity {
         final Capacity requested = Capacity.decode(d.limits());
         for (final Resource resource : Resource.values()) {
             final long limit = requested.get(resource);
-            Rejected.when(limit < 0 || limit > resource.maximum(), RejectReason.INVALID_LIMIT);
+            final long maximum =
+                    resource == Resource.REQUESTS && state.encodingVersion < 14 ? 2_097_152 : resource.maximum();
+            Rejected.when(limit < 0 || limit > maximum, RejectReason.INVALID_LIMIT);
         }
         Rejected.when(!command.isPrintable(SetCapacityDecoder.reasonEncodingOffset(), 64), RejectReason.INVALID_NAME);
         limits = Capacity.of(r -> requested.get(r) == 0 ? limits.get(r) : requested.get(r));

@@ -303,7 +303,7 @@ public final class ModelExchange implements ExchangeFacts {
         if (remembered == null) {
             final ModelAccount account = state.accounts.get(command.account);
             final ModelRequests.Room room =
-                    requests.roomFor(command, account == null ? null : account.master, capacity.limits());
+                    requests.roomFor(command, account == null ? null : account.master, capacity.limits(), state);
             return room == null && !ModelRequests.isProtective(command)
                     ? reject(command, RejectReason.OVERLOADED)
                     : carryOut(command, room);
@@ -386,7 +386,7 @@ public final class ModelExchange implements ExchangeFacts {
                 || command.templateId == TransferDecoder.TEMPLATE_ID;
         final boolean leavesIdFree = state.encodingVersion >= 14 && paysOrMoves && outcome.reason != RejectReason.NONE;
         if (remembered && !leavesIdFree && room != null && rememberUntil(command) >= state.time) {
-            requests.remember(command, outcome, rememberUntil(command), room);
+            requests.remember(command, outcome, state.time, rememberUntil(command), room);
         }
         return outcome.encode(command, false);
     }

@@ -25,6 +25,9 @@ final class ModelRequests {
     /** The granularity of expiry in ns. */
     private static final long TICK = 1 << 20;
 
+    /** The length in ns of the slices in which firms are paced. */
+    private static final long SLICE = 1 << 27;
+
     private static final Set<Integer> PROTECTIVE = Set.of(
             CancelOrderDecoder.TEMPLATE_ID,
             MassCancelDecoder.TEMPLATE_ID,
@@ -54,10 +57,17 @@ final class ModelRequests {
         final byte[] content;
         final ModelOutcome outcome;
         final Room room;
+        final long time;
         long validUntil;
 
-        Remembered(final byte[] content, final ModelOutcome outcome, final long validUntil, final Room room) {
+        Remembered(
+                final byte[] content,
+                final ModelOutcome outcome,
+                final long time,
+                final long validUntil,
+                final Room room) {
             this.room = room;
+            this.time = time;
             this.content = content;
             this.outcome = outcome;
             this.validUntil = validUntil;
@@ -111,7 +121,7 @@ final class ModelRequests {
     }
 
     /** Returns the capacity in which to store a request, or null if none is available. */
-    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits) {
+    Room roomFor(final ModelCommand command, final ModelAccount firm, final Capacity limits, final ModelState state) {
         final long unreserved = limits.requests() - limits.reserve(Resource.REQUESTS);
         final long commonSize = limits.requests() / 2;
         final long headroom = isProtective(command) ? limits.requests() / 4 : 0;
@@ -123,19 +133,29 @@ final class ModelRequests {
         }
         final Room own = new Room(firm);
         final long used = commonSize + size() - count(common);
-        final boolean fits = count(own) < unreserved - used
-                || used < limits.requests() && count(own) < limits.share(Resource.REQUESTS);
+        final boolean fitsShared = state.encodingVersion < 14
+                ? count(own) < unreserved - used
+                : isWithinPace(unreserved - commonSize, unreserved - used, count(own), state.time);
+        final boolean fits = fitsShared || used < limits.requests() && count(own) < limits.share(Resource.REQUESTS);
         return firm != null && fits ? own : null;
+    }
+
+    private boolean isWithinPace(final long shared, final long free, final long held, final long now) {
+        final long inSlice = requests.values().stream()
+                .filter(r -> r.room.firm() != null && r.time / SLICE == now / SLICE)
+                .count();
+        return free > 0 && 128 * inSlice < free * (shared - 2 * held) / shared;
     }
 
     private long count(final Room room) {
         return requests.values().stream().filter(r -> r.room.equals(room)).count();
     }
 
-    void remember(final ModelCommand command, final ModelOutcome outcome, final long until, final Room room) {
+    void remember(
+            final ModelCommand command, final ModelOutcome outcome, final long now, final long until, final Room room) {
         requests.put(
                 new Id(command.requestIdHigh, command.requestIdLow),
-                new Remembered(command.content(), outcome, until, room));
+                new Remembered(command.content(), outcome, now, until, room));
     }
 
     int size() {

@@ -42,16 +42,16 @@ class CapacityTest {
     void shouldBeSetByOperatorsOnlyAndWithinRange() {
         limit(Resource.ORDERS, 10);
         limit(Resource.ACCOUNTS, 20);
-        refused(RejectReason.NOT_AUTHORISED, exchange.trade(MAKER, c -> c.setCapacity(Capacity.MAXIMUM)));
+        refused(RejectReason.NOT_AUTHORISED, exchange.trade(MAKER, c -> c.setCapacity(Capacity.INITIAL)));
         for (final Resource resource : Resource.values()) {
             for (final long invalid : new long[] {-1, resource.maximum() + 1}) {
                 refused(
                         RejectReason.INVALID_LIMIT,
-                        exchange.operate(c -> c.setCapacity(Capacity.MAXIMUM.with(resource, invalid))));
+                        exchange.operate(c -> c.setCapacity(Capacity.INITIAL.with(resource, invalid))));
             }
         }
         assertThat(exchange.machine.capacity())
-                .isEqualTo(Capacity.MAXIMUM.with(Resource.ORDERS, 10).with(Resource.ACCOUNTS, 20));
+                .isEqualTo(Capacity.INITIAL.with(Resource.ORDERS, 10).with(Resource.ACCOUNTS, 20));
     }
 
     @Test
@@ -192,6 +192,8 @@ class CapacityTest {
         // The firm gets the first half of the store, and half of the 24 places between that and the reserve.
         for (int i = 0; i < 44; i++) {
             accept(market.sell("1", "100"));
+            // Beyond the first half it is paced, here to one request in each slice of time.
+            exchange.pass(i < 31 ? 0 : SECOND / 7);
         }
         refused(RejectReason.OVERLOADED, market.sell("1", "100"));
         accept(exchange.cancel(MAKER, 1));

@@ -86,7 +86,10 @@ class HeapModelsTest {
     }
 
     @Test
-    void shouldStartASmallNodeWithItsWholeOldGenerationUnlessTheOperatorSizesTheHeap() {
+    void shouldStartASmallNodeWithALargeOldGenerationUnlessTheOperatorSizesTheHeap() {
+        assertThat(launch("node", "JVM_PROFILE", "small"))
+                .contains("-Xms426m -XX:NewSize=8m -XX:MaxNewSize=32m")
+                .doesNotContain("UseG1GC");
         assertThat(launch("node", "NODE_HEAP_MB", "600")).contains("-Xms400m -XX:NewSize=8m");
         assertThat(launch("node", "EXCHANGE_JAVA_OPTS", "-Xmx128m"))
                 .containsOnlyOnce("-Xms")
@@ -110,7 +113,7 @@ class HeapModelsTest {
                         .limits()
                         .with(Resource.ACCOUNTS, 1_200_000)
                         .with(Resource.ORDERS, Resource.ORDERS.maximum()));
-        assertThat(HeapModels.node().neededBytes(new CapacityFacts(Capacity.MAXIMUM, usage, 4, false)))
+        assertThat(HeapModels.node().neededBytes(new CapacityFacts(Capacity.INITIAL, usage, 4, false)))
                 .as("without limits, only the usage counts")
                 .isEqualTo(HeapModels.node().neededBytes(new CapacityFacts(usage, usage, 4, false)));
     }

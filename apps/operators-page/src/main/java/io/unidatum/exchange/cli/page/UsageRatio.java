@@ -7,17 +7,27 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Holds for each resource, other than the excluded one, whose usage has reached a given fraction of its limit. */
-record UsageRatio(String usageMetric, String excluded, String limitMetric, double threshold) implements Condition {
+/**
+ * Holds for each selected resource whose usage has reached a given fraction of its limit.
+ *
+ * @param isExcluded whether all resources except the named one are selected, instead of that one.
+ */
+record UsageRatio(String usageMetric, boolean isExcluded, String named, String limitMetric, double threshold)
+        implements Condition {
     private static final Pattern EXPRESSION =
-            Pattern.compile("max by \\(resource\\) \\((\\w+)\\{resource!=\"(\\w+)\"} / (\\w+)\\) >= ([0-9.]+)");
+            Pattern.compile("max by \\(resource\\) \\((\\w+)\\{resource(!?)=\"(\\w+)\"} / (\\w+)\\) >= ([0-9.]+)");
     private static final Pattern RESOURCE = Pattern.compile("\\bresource=\"(\\w+)\"");
 
     /** Parses an expression. Returns null if it has another form. */
     static UsageRatio parse(final String expression) {
         final Matcher parts = EXPRESSION.matcher(expression);
         return parts.matches()
-                ? new UsageRatio(parts.group(1), parts.group(2), parts.group(3), Double.parseDouble(parts.group(4)))
+                ? new UsageRatio(
+                        parts.group(1),
+                        !parts.group(2).isEmpty(),
+                        parts.group(3),
+                        parts.group(4),
+                        Double.parseDouble(parts.group(5)))
                 : null;
     }
 
@@ -28,7 +38,7 @@ record UsageRatio(String usageMetric, String excluded, String limitMetric, doubl
             final Map<String, Double> limits = byResource(process.metrics(), limitMetric);
             byResource(process.metrics(), usageMetric).forEach((resource, usage) -> {
                 final double ratio = usage / limits.getOrDefault(resource, Double.NaN);
-                if (ratio >= threshold && !resource.equals(excluded)) {
+                if (ratio >= threshold && resource.equals(named) != isExcluded) {
                     found.merge(resource, ratio, Math::max);
                 }
             });

@@ -89,6 +89,8 @@ class AlarmsTest {
                 exchange_capacity_limit{resource="orders"} 100
                 exchange_capacity_used{resource="accounts"} 79
                 exchange_capacity_limit{resource="accounts"} 100
+                exchange_capacity_used{resource="requests"} 60
+                exchange_capacity_limit{resource="requests"} 100
                 exchange_capacity_used{resource="deposit_ids"} 100
                 exchange_capacity_limit{resource="deposit_ids"} 100
                 """;
@@ -96,7 +98,9 @@ class AlarmsTest {
         assertThat(alarms.evaluate(look(61, 200, metrics)).alarms())
                 .filteredOn(alarm -> alarm.name().equals("CapacityNearlyFull"))
                 .extracting(Alarms.Alarm::summary)
-                .containsExactly("The exchange uses 80% of its limit of orders");
+                .containsExactly(
+                        "The exchange uses 80% of its limit of orders",
+                        "The exchange uses 60% of its limit of requests");
     }
 
     @Test

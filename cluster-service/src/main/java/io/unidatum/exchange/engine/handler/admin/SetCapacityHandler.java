@@ -31,7 +31,7 @@ public final class SetCapacityHandler implements CommandHandler {
         Capacity limits = capacity.limits();
         for (final Resource resource : Resource.values()) {
             final long limit = requested.get(resource);
-            if (limit < 0 || limit > resource.maximum()) {
+            if (limit < 0 || limit > capacity.maximum().get(resource)) {
                 return RejectReason.INVALID_LIMIT;
             }
             if (limit != 0) {

@@ -14,12 +14,14 @@ import org.agrona.collections.Long2LongCounterMap;
  * an election extends all of them in constant time.
  */
 public final class RequestStore {
+    /** Firms are paced in slices of cluster time, each of 2<sup>27</sup> ns or 134 ms. */
+    private static final int SLICE_SHIFT = 27;
+
     private final RequestTable table = new RequestTable();
     private final RequestWheel wheel = new RequestWheel(table);
-    private final RequestIndex index = new RequestIndex(table);
     private final Long2LongCounterMap reserveByFirm = new Long2LongCounterMap(0);
     private final IntConsumer reserveReleaser = this::releaseReserve;
-    private final KeyedHash hashing;
+    private final RequestIndex index;
     private final SnapshotBarrier barrier;
     private final int capacity;
     private long currentTick;
@@ -29,10 +31,16 @@ public final class RequestStore {
     private int size;
     private int reserveUsed;
 
+    /** The latest slice in which a charged request was executed. */
+    private long slice;
+
+    /** The charged records of that slice. Only stored ones count, so that a snapshot need not hold the number. */
+    private int chargedInSlice;
+
     public RequestStore(final int capacity, final KeyedHash hashing, final SnapshotBarrier barrier) {
         this.barrier = barrier;
         this.capacity = capacity;
-        this.hashing = hashing;
+        this.index = new RequestIndex(table, hashing);
     }
 
     /** Removes the records that have expired. */
@@ -80,7 +88,7 @@ public final class RequestStore {
 
     /** Finds the record of a request id; NONE if the request is not remembered. */
     public int find(final long idHigh, final long idLow) {
-        return index.find(hashing.of(idHigh, idLow), idHigh, idLow, currentTick);
+        return index.find(idHigh, idLow, currentTick);
     }
 
     /** Prefetches the index line for a hash; see {@code Lookahead}. */
@@ -156,12 +164,8 @@ public final class RequestStore {
             final int templateId,
             final Outcome outcome) {
         final long validUntil = clusterValidUntil - pausedNs;
-        if (index.isSmallFor(++size)) {
-            growIndex();
-        }
-        final long tick = RequestWheel.tick(validUntil);
-        final int record = wheel.append(RequestWheel.slot(tick));
-        index.add(hashing.of(idHigh, idLow), record, tick, currentTick);
+        index.reserve(++size, currentTick);
+        final int record = wheel.append(RequestWheel.slot(RequestWheel.tick(validUntil)));
         final long[] words = table.words(record);
         final int start = RequestTable.start(record);
         words[start + RequestTable.REQUEST_ID_HIGH] = idHigh;
@@ -179,6 +183,7 @@ public final class RequestStore {
         words[start + RequestTable.LAST_SEQUENCE] = outcome.lastSequence();
         words[start + RequestTable.TIME] = outcome.time();
         words[start + RequestTable.RESERVE_FIRM] = 0;
+        index.add(record, currentTick);
         return record;
     }
 
@@ -187,6 +192,14 @@ public final class RequestStore {
         table.set(record, RequestTable.RESERVE_FIRM, firm);
         reserveByFirm.incrementAndGet(firm);
         reserveUsed++;
+        final long ownSlice = sliceOf(record);
+        if (ownSlice > slice) {
+            slice = ownSlice;
+            chargedInSlice = 0;
+        }
+        if (ownSlice == slice) {
+            chargedInSlice++;
+        }
     }
 
     public int reserveUsed() {
@@ -195,6 +208,11 @@ public final class RequestStore {
 
     public long reserveUsedBy(final long firm) {
         return reserveByFirm.get(firm);
+    }
+
+    /** Returns the number of charged records whose requests were executed in the present slice of cluster time. */
+    public int chargedInSlice(final long now) {
+        return now >>> SLICE_SHIFT == slice ? chargedInSlice : 0;
     }
 
     /** Reads a remembered outcome. */
@@ -219,7 +237,10 @@ public final class RequestStore {
      */
     public int[] inOrder() {
         final int[] records = new int[size];
-        copy(records);
+        int count = 0;
+        for (int i = 0; count < size; i++) {
+            count = wheel.copy(RequestWheel.slot(currentTick + i), records, count);
+        }
         return records;
     }
 
@@ -228,38 +249,19 @@ public final class RequestStore {
         if (firm != 0) {
             reserveByFirm.decrementAndGet(firm);
             reserveUsed--;
+            if (sliceOf(record) == slice) {
+                chargedInSlice--;
+            }
         }
+    }
+
+    private long sliceOf(final int record) {
+        return table.get(record, RequestTable.TIME) >>> SLICE_SHIFT;
     }
 
     private void move(final int from, final int to) {
-        index.remove(hash(from), from);
+        index.remove(from, currentTick);
         table.copy(from, to);
-        add(to);
-    }
-
-    private void growIndex() {
-        final int[] records = new int[size];
-        final int count = copy(records);
-        index.grow();
-        for (int i = 0; i < count; i++) {
-            add(records[i]);
-        }
-    }
-
-    private void add(final int record) {
-        index.add(hash(record), record, RequestWheel.tick(table.get(record, RequestTable.VALID_UNTIL)), currentTick);
-    }
-
-    private int copy(final int[] records) {
-        int count = 0;
-        for (int i = 0; i < RequestWheel.TICKS && count < records.length; i++) {
-            count = wheel.copy(RequestWheel.slot(currentTick + i), records, count);
-        }
-        return count;
-    }
-
-    private long hash(final int record) {
-        final long idHigh = table.get(record, RequestTable.REQUEST_ID_HIGH);
-        return hashing.of(idHigh, table.get(record, RequestTable.REQUEST_ID_LOW));
+        index.add(to, currentTick);
     }
 }

@@ -30,23 +30,27 @@ public final class RequestTable {
      */
     public static final int RESERVE_FIRM = 14;
 
-    private static final int RECORD_BITS = 4;
-    private static final int RECORD_WORDS = 1 << RECORD_BITS;
-    private static final int CHUNK_BITS = 12;
+    private static final int RECORD_WORDS = 15;
+
+    /** A chunk of 121 KiB is far smaller than a region of G1, which would give a large array regions of its own. */
+    private static final int CHUNK_BITS = 10;
+
     private static final int CHUNK_RECORDS = 1 << CHUNK_BITS;
     private static final int CHUNK_PAGES = CHUNK_RECORDS / PAGE_RECORDS;
 
-    private long[][] chunks = new long[0][];
-    private int[] nextPages = new int[0];
+    /** A chunk holds its records, followed by one link for each of its pages. */
+    private static final int FIRST_LINK = CHUNK_RECORDS * RECORD_WORDS;
+
+    private long[][] chunks = new long[1][];
     private int freePages = NONE;
     private int pages;
 
     public long get(final int record, final int field) {
-        return chunks[record >>> CHUNK_BITS][((record & CHUNK_RECORDS - 1) << RECORD_BITS) + field];
+        return words(record)[start(record) + field];
     }
 
     void set(final int record, final int field, final long value) {
-        chunks[record >>> CHUNK_BITS][((record & CHUNK_RECORDS - 1) << RECORD_BITS) + field] = value;
+        words(record)[start(record) + field] = value;
     }
 
     /** Returns the array that contains a record. */
@@ -56,43 +60,47 @@ public final class RequestTable {
 
     /** Returns a record's offset in its {@link #words} array. */
     static int start(final int record) {
-        return (record & CHUNK_RECORDS - 1) << RECORD_BITS;
+        return (record & CHUNK_RECORDS - 1) * RECORD_WORDS;
     }
 
     void copy(final int from, final int to) {
-        System.arraycopy(
-                chunks[from >>> CHUNK_BITS],
-                (from & CHUNK_RECORDS - 1) << RECORD_BITS,
-                chunks[to >>> CHUNK_BITS],
-                (to & CHUNK_RECORDS - 1) << RECORD_BITS,
-                RECORD_WORDS);
+        System.arraycopy(words(from), start(from), words(to), start(to), RECORD_WORDS);
     }
 
     /** Allocates a page linked to {@code next}. Its first record number is the page times {@link #PAGE_RECORDS}. */
     int acquirePage(final int next) {
         int page = freePages;
         if (page == NONE) {
-            if (pages == nextPages.length) {
-                chunks = Arrays.copyOf(chunks, chunks.length + 1);
-                chunks[chunks.length - 1] = new long[CHUNK_RECORDS * RECORD_WORDS];
-                nextPages = Arrays.copyOf(nextPages, pages + CHUNK_PAGES);
+            if (pages % CHUNK_PAGES == 0) {
+                addChunk(pages / CHUNK_PAGES);
             }
             page = pages++;
         } else {
-            freePages = nextPages[page];
+            freePages = nextPage(page);
         }
-        nextPages[page] = next;
+        link(page, next);
         return page;
     }
 
     /** Returns the page to which this one was linked when it was allocated. */
     public int nextPage(final int page) {
-        return nextPages[page];
+        return (int) chunks[page / CHUNK_PAGES][FIRST_LINK + page % CHUNK_PAGES];
     }
 
     /** Frees a chain of pages, which is linked from the last allocated to the first. */
     void releasePages(final int last, final int first) {
-        nextPages[first] = freePages;
+        link(first, freePages);
         freePages = last;
+    }
+
+    private void link(final int page, final int next) {
+        chunks[page / CHUNK_PAGES][FIRST_LINK + page % CHUNK_PAGES] = next;
+    }
+
+    private void addChunk(final int chunk) {
+        if (chunk == chunks.length) {
+            chunks = Arrays.copyOf(chunks, 2 * chunk);
+        }
+        chunks[chunk] = new long[FIRST_LINK + CHUNK_PAGES];
     }
 }

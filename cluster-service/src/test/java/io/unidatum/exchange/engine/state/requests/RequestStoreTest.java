@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the store's contents and expiry with a reference model, including after a restore. */
@@ -87,6 +88,29 @@ class RequestStoreTest {
             assertThat(ids(store))
                     .isEqualTo(ticks.values().stream().flatMap(List::stream).toList());
         });
+    }
+
+    @Test
+    void shouldFindEveryLiveRequestWhileTheIndexGrows() {
+        final RequestStore store = new RequestStore(CAPACITY, new KeyedHash(1), new SnapshotBarrier());
+        final int stepsPerLife = 700_000;
+        final long stepNs = 50_000;
+        final long lastId = 1_000_000;
+        for (long id = 0; id <= lastId; id++) {
+            final long now = EngineFixture.START + id * stepNs;
+            store.expire(now);
+            outcome.orderId(id);
+            store.remember(id, ~id, 0, now + stepsPerLife * stepNs, 1, 1, outcome);
+        }
+
+        final long[] found = LongStream.rangeClosed(0, lastId)
+                .filter(id -> store.find(id, ~id) != RequestTable.NONE)
+                .map(id -> store.table().get(store.find(id, ~id), RequestTable.ORDER_ID))
+                .toArray();
+        assertThat(store.size()).isBetween(stepsPerLife, stepsPerLife + 25);
+        assertThat(found)
+                .isEqualTo(LongStream.rangeClosed(lastId + 1 - store.size(), lastId)
+                        .toArray());
     }
 
     private void expire(final RequestStore store, final long now) {

@@ -7,8 +7,8 @@ import org.agrona.concurrent.NanoClock;
  * Remembers the requests that this gateway has admitted within the retry window, so that the rate limit does not hide
  * the outcome of a request from its retry.
  *
- * <p>It is a set-associative cache of a million entries. Under heavy load it forgets the oldest requests early, and their
- * retries then count like new requests. Thread safe.
+ * <p>It is a set-associative cache of a million entries. Under heavy load it forgets the oldest requests early, and
+ * their retries then count like new requests. Thread safe.
  */
 final class RecentRequests {
     /**
@@ -69,7 +69,8 @@ final class RecentRequests {
         final int first = firstSlot(fingerprint);
         for (int slot = first; slot < first + WAYS; slot++) {
             final long entry = entries[slot];
-            if (((entry ^ fingerprint) & FINGERPRINT_MASK) == 0 && (entry & ~FINGERPRINT_MASK) >>> RETRY_BITS > tick()) {
+            if (((entry ^ fingerprint) & FINGERPRINT_MASK) == 0
+                    && (entry & ~FINGERPRINT_MASK) >>> RETRY_BITS > tick()) {
                 return slot;
             }
         }

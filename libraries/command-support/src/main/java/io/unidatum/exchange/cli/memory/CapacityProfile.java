@@ -24,7 +24,7 @@ public enum CapacityProfile {
             case SPENDING_LIMITS -> isSmall ? 4_000 : 50_000;
             case CONNECTIONS -> isSmall ? 10_000 : 50_000;
             case WITHDRAWALS -> isSmall ? 4_000 : resource.maximum();
-            case REQUESTS -> isSmall ? 400_000 : resource.maximum();
+            case REQUESTS -> isSmall ? 4_000_000 : 11_000_000;
             case DEPOSIT_IDS -> isSmall ? 100_000 : 1_000_000;
         });
     }

@@ -57,7 +57,7 @@ public record ContainerSetting(String name, String defaultText, String descripti
             of("AWS_ACCESS_KEY_ID", "", "Key for a BACKUP_REPOSITORY in an S3 store"),
             of("AWS_SECRET_ACCESS_KEY", "", "Secret of that key"),
             of("PIDS_LIMIT", "4096", "Maximum processes and threads of each container"),
-            of("NODE_MEMORY", "2g", "Memory limit of a cluster node, shared memory included; `prod`: 10g"),
+            of("NODE_MEMORY", "3g", "Memory limit of a cluster node, shared memory included; `prod`: 10g"),
             of("NODE_CPUS", "2", "CPU limit of a cluster node; at most what the machine has"),
             of("NODE_SHM_SIZE", "1g", "Shared memory of a cluster node, for Aeron"),
             of("GATEWAY_MEMORY", "1536m", "Memory limit of a gateway; `prod`: 4g, also for market data and ledger"),

@@ -14,7 +14,7 @@ public final class HeapSettings extends SettingGroup {
             name = "NODE_HEAP_MB",
             min = MIN_MB,
             max = MAX_MB,
-            text = "Heap of a node or standby. Not set: 512, or 4096 with JVM_PROFILE=server")
+            text = "Heap of a node or standby. Not set: 1280, or 4096 with JVM_PROFILE=server")
     private Long node;
 
     @Setting(

@@ -27,7 +27,7 @@ abstract class PeopleCapacityCases extends PeopleExchange {
 
     @AfterEach
     void liftLimits() {
-        exchange.operate(TestCommands.setCapacity(Capacity.MAXIMUM));
+        exchange.operate(TestCommands.setCapacity(Capacity.INITIAL));
     }
 
     @Test

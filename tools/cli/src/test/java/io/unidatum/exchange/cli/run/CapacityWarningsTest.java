@@ -29,7 +29,7 @@ class CapacityWarningsTest {
 
     @Test
     void shouldPrintNothingWithoutAKnownShortfall() {
-        assertThat(CapacityWarnings.of(node(512, LIMITS), SILENT)).isEmpty();
+        assertThat(CapacityWarnings.of(node(1280, LIMITS), SILENT)).isEmpty();
         assertThat(CapacityWarnings.of(SILENT, SILENT)).isEmpty();
     }
 

@@ -51,11 +51,21 @@ public record ClusterCapacity(CapacityFacts facts, List<ProcessReport> nodes) {
         if (before.facts.isLimited()) {
             return false;
         }
-        final Capacity limits = before.profile().limitsFor(before.facts.usage());
+        final Capacity limits = before.defaults(before.profile());
         final CommandResult result = AdminAction.apply(client, AdminRequests.setCapacity(limits, "default limits"));
         // The next step may read the limits from the nodes.
         read(members, result.lastSequence());
         return true;
+    }
+
+    /** Returns a profile's limits for the present usage, as far as the encoding version in use allows them. */
+    public Capacity defaults(final CapacityProfile profile) {
+        return profile.limitsFor(facts.usage()).min(maximum());
+    }
+
+    /** The highest limits that the encoding version in use allows. */
+    public Capacity maximum() {
+        return Capacity.maximum(encodingVersion());
     }
 
     /** The encoding version in use, according to the node that is furthest ahead. */

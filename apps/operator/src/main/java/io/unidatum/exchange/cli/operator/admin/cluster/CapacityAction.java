@@ -79,8 +79,8 @@ public final class CapacityAction extends AdminAction implements UsesRunningSett
         if (!sendsCommands()) {
             return;
         }
-        if (after.limits().equals(Capacity.MAXIMUM)) {
-            throw new UserError("with every limit at its maximum, the exchange would count as having none: lower one");
+        if (after.limits().equals(Capacity.INITIAL)) {
+            throw new UserError("with exactly these limits, the exchange would count as having none: lower one");
         }
         // Lowering limits is the remedy for a small heap, so it must work while processes are failing.
         final boolean isRaised =

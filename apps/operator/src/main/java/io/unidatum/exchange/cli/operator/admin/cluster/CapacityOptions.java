@@ -60,23 +60,22 @@ public final class CapacityOptions {
         final Capacity defaults = defaults(present);
         return Capacity.of(resource -> {
             final Long limit = given(resource);
-            if (limit != null && (limit < 1 || limit > resource.maximum())) {
-                throw new UserError(optionOf(resource) + " must be from 1 to " + resource.maximum());
+            final long maximum = present.maximum().get(resource);
+            if (limit != null && (limit < 1 || limit > maximum)) {
+                final String until = maximum < resource.maximum() ? " at this encoding version" : "";
+                throw new UserError(optionOf(resource) + " must be from 1 to " + maximum + until);
             }
             return limit == null ? defaults.get(resource) : limit;
         });
     }
 
     private Capacity defaults(final ClusterCapacity present) {
-        final Capacity usage = present.facts().usage();
         if (profile != null) {
-            return profile.limitsFor(usage);
+            return present.defaults(profile);
         }
         // When limits are first set, unspecified ones get the profile's defaults. Otherwise they would stay at their
         // maximum values, which a typical heap cannot hold.
-        return isEmpty() || present.facts().isLimited()
-                ? Capacity.NONE
-                : present.profile().limitsFor(usage);
+        return isEmpty() || present.facts().isLimited() ? Capacity.NONE : present.defaults(present.profile());
     }
 
     /** Each option is named after its resource. */

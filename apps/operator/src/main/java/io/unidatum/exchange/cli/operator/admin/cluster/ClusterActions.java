@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.admin.cluster;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.admin.action.AdminAction;
 import io.unidatum.exchange.cli.operator.admin.action.AdminRequests;
+import io.unidatum.exchange.cli.operator.admin.action.ClusterCapacity;
 import io.unidatum.exchange.cli.operator.admin.action.Declaration;
 import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
@@ -17,6 +18,7 @@ import io.unidatum.exchange.client.CommandResult;
 import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.view.PrincipalView;
 import io.unidatum.exchange.protocol.CommandEncoder;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.protocol.StateHashes;
 import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
@@ -201,10 +203,16 @@ public final class ClusterActions {
                         .require(version, isForced)
                         .forEach(doubt -> out().println("Warning: " + doubt));
             }
-            applyAndReport(
+            final CommandResult result = applyAndReport(
                     client,
                     AdminRequests.setEncodingVersion(version),
                     "Encoding version " + version + " is switched on");
+            if (version == EncodingVersions.SAFEGUARDS) {
+                RequestLimitUpgrade.run(
+                                ClusterCapacity.read(cluster.members(), result.lastSequence()),
+                                limits -> apply(client, AdminRequests.setCapacity(limits, "default limits")))
+                        .ifPresent(out()::println);
+            }
         }
     }
 

@@ -49,6 +49,9 @@ class CapacityActionTest {
 
             // The test's node reports no heap, so raising a limit needs --force.
             assertThat(exchange(0, "admin capacity --profile small --force")).containsPattern("orders +0 +200000 ");
+            assertThat(exchange(0, "admin capacity")).containsPattern("requests +\\d+ +2097152 ");
+            assertThat(exchange(1, "admin capacity --requests 4000000"))
+                    .contains("--requests must be from 1 to 2097152 at this encoding version");
             assertThat(exchange(1, "admin capacity --orders 4000000"))
                     .contains("the limits are unchanged", "market-data needs MARKET_DATA_HEAP_MB=");
             assertThat(exchange(1, "admin capacity --orders 0")).contains("--orders must be from 1 to 4194304");
