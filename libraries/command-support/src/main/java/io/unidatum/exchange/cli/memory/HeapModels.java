@@ -34,7 +34,7 @@ public final class HeapModels {
      * A gateway's fixed memory, which covers its servers, the replay windows of private streams, the ids of recent
      * requests and the queues between threads.
      */
-    private static final long GATEWAY_FIXED_BYTES = 140 * MIB;
+    private static final long GATEWAY_FIXED_BYTES = 128 * MIB;
 
     private static final long MARKET_DATA_FIXED_BYTES = 48 * MIB;
     private static final long LEDGER_FIXED_BYTES = 96 * MIB;
