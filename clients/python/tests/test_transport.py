@@ -45,7 +45,7 @@ class TransportTest(unittest.IsolatedAsyncioTestCase):
             while True:
                 self.heads.append((await reader.readuntil(b"\r\n\r\n")).decode())
                 await self.respond(writer)
-        except (asyncio.IncompleteReadError, asyncio.CancelledError):
+        except (asyncio.IncompleteReadError, asyncio.CancelledError, ConnectionError):
             self.disconnected.set()
             writer.close()
 
