@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.fixtures.cluster.TestCommands;
 import io.unidatum.exchange.fixtures.cluster.TestSession;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.protocol.Resource;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -45,7 +46,7 @@ class BootstrapTest {
                     .isEqualTo(EncodingVersions.MIN_SERVED);
             assertThat(ClusterCapacity.read(cluster.members(), 0).facts().limits())
                     .as("a setup that was interrupted before the limits is completed")
-                    .isEqualTo(CapacityProfile.SMALL.limits());
+                    .isEqualTo(CapacityProfile.SMALL.limits().with(Resource.REQUESTS, 2_097_152));
         }
     }
 
