@@ -32,7 +32,8 @@ record SdkLine(String url, ApiKey key) implements Line {
                 throw new IOException("the driver has failed: " + text);
             }
 
-            final JsonObject result = new JsonObject(text);
+            // The interpreter's warnings may precede the result.
+            final JsonObject result = new JsonObject(text.substring(text.lastIndexOf('{')));
 
             return new Reply(Math.round(result.getDouble("seconds") * 1e9) / result.getLong("orders"), text, 0);
         } finally {
