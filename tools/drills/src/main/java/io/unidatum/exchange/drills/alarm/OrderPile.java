@@ -37,7 +37,7 @@ final class OrderPile {
     /** Places the orders, and raises the exchange's capacity meanwhile to admit them. */
     void place() throws Exception {
         // The default heaps suffice, because the other parts of the state are almost empty.
-        target.operate(0, "admin", "capacity", "--orders=" + 2 * orders, "--requests=" + 2 * orders, "--force");
+        target.operate(0, "admin", "capacity", "--orders=" + 2 * orders, "--force");
         try {
             sendBatches();
         } finally {
