@@ -1,12 +1,11 @@
 package io.unidatum.exchange.gateway.core.orders;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Tells whether this gateway may have sent a request id recently, in 8 MiB. It never misses an id. It takes a new id
- * for a known one about once in a hundred at 20,000 ids a second, and more often at higher rates. Thread safe.
+ * Tells whether this gateway may have sent a request id recently, in up to 8 MiB. It never misses an id. It takes a
+ * new id for a known one about once in a hundred at 20,000 ids a second, and more often at higher rates. Thread safe.
  *
  * <p>Time is divided into periods of the window's length. The present period and the previous one each have a Bloom
  * filter, in which an id sets four bits of one word. A word also names its period, so nothing needs clearing.
@@ -18,7 +17,7 @@ final class RecentRequestIds {
     private static final long FILTER_MASK = (1L << FILTER_BITS) - 1;
 
     /** The words of even and odd periods alternate, so that an id's two words share a cache line. */
-    private final AtomicLongArray words = new AtomicLongArray(2 * WORDS_PER_PERIOD);
+    private final SparseWords words = new SparseWords(2 * WORDS_PER_PERIOD);
 
     private final NanoClock clock;
     private final long startNs;
@@ -31,11 +30,12 @@ final class RecentRequestIds {
     }
 
     /** Records a use of an id, which is a hash or random, and returns whether it may have had one in the window. */
-    boolean use(final GatewayRequestId id) {
+    synchronized boolean use(final GatewayRequestId id) {
         final long period = (clock.nanoTime() - startNs) / windowNs;
         final int present = 2 * ((int) id.low() & WORDS_PER_PERIOD - 1) + (int) (period & 1);
         final long bits = bitsOf(id);
-        final long before = words.getAndAccumulate(present, period << FILTER_BITS | bits, RecentRequestIds::merge);
+        final long before = words.get(present);
+        words.set(present, merge(before, period << FILTER_BITS | bits));
         return contains(before, period, bits) || contains(words.get(present ^ 1), period - 1, bits);
     }
 

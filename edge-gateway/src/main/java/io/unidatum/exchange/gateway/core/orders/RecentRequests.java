@@ -33,7 +33,7 @@ final class RecentRequests {
     private static final long WINDOW_TICKS = OrderEntry.DEDUPLICATION_WINDOW.toNanos() / TICK_NS;
 
     /** The entries of a set are in order, the newest first. */
-    private final long[] entries = new long[SETS * WAYS];
+    private final SparseWords entries = new SparseWords(SETS * WAYS);
 
     private final NanoClock clock;
     private final long startNs;
@@ -47,8 +47,10 @@ final class RecentRequests {
     synchronized void add(final long fingerprint) {
         final int first = firstSlot(fingerprint);
         final int known = find(fingerprint);
-        System.arraycopy(entries, first, entries, first + 1, known == ABSENT ? WAYS - 1 : known - first);
-        entries[first] = fingerprint & FINGERPRINT_MASK | (tick() + WINDOW_TICKS) << RETRY_BITS | MAX_FREE_RETRIES;
+        for (int slot = known == ABSENT ? first + WAYS - 1 : known; slot > first; slot--) {
+            entries.set(slot, entries.get(slot - 1));
+        }
+        entries.set(first, fingerprint & FINGERPRINT_MASK | (tick() + WINDOW_TICKS) << RETRY_BITS | MAX_FREE_RETRIES);
     }
 
     synchronized boolean contains(final long fingerprint) {
@@ -58,17 +60,17 @@ final class RecentRequests {
     /** Uses up one of a request's free retries; false if it is unknown or has none left. */
     synchronized boolean tryRetry(final long fingerprint) {
         final int slot = find(fingerprint);
-        if (slot == ABSENT || (entries[slot] & RETRY_MASK) == 0) {
+        if (slot == ABSENT || (entries.get(slot) & RETRY_MASK) == 0) {
             return false;
         }
-        entries[slot]--;
+        entries.set(slot, entries.get(slot) - 1);
         return true;
     }
 
     private int find(final long fingerprint) {
         final int first = firstSlot(fingerprint);
         for (int slot = first; slot < first + WAYS; slot++) {
-            final long entry = entries[slot];
+            final long entry = entries.get(slot);
             if (((entry ^ fingerprint) & FINGERPRINT_MASK) == 0
                     && (entry & ~FINGERPRINT_MASK) >>> RETRY_BITS > tick()) {
                 return slot;

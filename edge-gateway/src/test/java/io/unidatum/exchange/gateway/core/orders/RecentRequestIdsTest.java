@@ -2,6 +2,8 @@ package io.unidatum.exchange.gateway.core.orders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -35,6 +37,19 @@ class RecentRequestIdsTest {
         countKnown(2, IDS_PER_WINDOW);
 
         assertThat(countKnown(3, 10_000)).isLessThan(150);
+    }
+
+    @Test
+    void shouldTakeLittleMemoryInAQuietGateway() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final GatewayRequestId id = new GatewayRequestId(1, 2, false);
+        new RecentRequests(clock).add(id.fingerprint());
+        final long before = threads.getCurrentThreadAllocatedBytes();
+
+        new RecentRequestIds(WINDOW, clock).use(id);
+        new RecentRequests(clock).add(id.fingerprint());
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(500_000);
     }
 
     /** Uses the first ids of a random series, and returns how many of them were taken for known ones. */
