@@ -15,6 +15,9 @@ public interface CommitControl {
     /** Whether there is no election, snapshot or shutdown, in which the consensus module waits for the service. */
     boolean isSteady();
 
+    /** Returns a live view of the times that decide when the consensus module needs its next duty cycle. */
+    ConsensusTimes times();
+
     /**
      * Acts on a flush of the log. A follower offers its new position to the leader.
      *

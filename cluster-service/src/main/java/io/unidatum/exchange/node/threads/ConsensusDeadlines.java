@@ -1,6 +1,7 @@
 package io.unidatum.exchange.node.threads;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusTimes;
 import java.util.concurrent.TimeUnit;
 
 /**

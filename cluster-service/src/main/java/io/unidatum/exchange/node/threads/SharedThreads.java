@@ -10,6 +10,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.LogThreadContext;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ConsensusTimes;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.FailoverControl;
 import io.aeron.cluster.service.ClusterCounters;
@@ -173,7 +174,7 @@ final class SharedThreads implements NodeThreads {
                         context.clusterId()))
                 .useAgentInvoker(true));
         final FailoverControl control = module.failoverControl();
-        final ConsensusTimes times = new ModuleTimes(module);
+        final ConsensusTimes times = module.commitControl().times();
         path.onStarted(module.commitControl());
         loop.add(() -> {
             electionTrace.sample(context.electionStateCounter());

@@ -3,6 +3,7 @@ package io.unidatum.exchange.node.threads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusTimes;
 import org.junit.jupiter.api.Test;
 
 class ConsensusDeadlinesTest {

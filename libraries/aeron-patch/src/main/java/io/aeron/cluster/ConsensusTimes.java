@@ -1,11 +1,9 @@
-package io.unidatum.exchange.node.threads;
-
-import io.aeron.cluster.ClusterMember;
+package io.aeron.cluster;
 
 /**
  * The times from which a consensus module's deadlines follow, in ns of its clock for timeouts. Confined to its thread.
  */
-interface ConsensusTimes {
+public interface ConsensusTimes {
     long nowNs();
 
     boolean isLeader();
