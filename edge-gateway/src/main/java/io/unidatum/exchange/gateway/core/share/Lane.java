@@ -4,7 +4,7 @@ package io.unidatum.exchange.gateway.core.share;
 public enum Lane {
     /** Lists, pages, files and snapshots. */
     READS,
-    /** What the response to a command, or a stream of a firm's events, may be waiting for. */
+    /** Lookups that can delay a command's response or a firm's event stream. */
     LOOKUPS,
     /** The gateway's own work, which is never made to rest. */
     GATEWAY

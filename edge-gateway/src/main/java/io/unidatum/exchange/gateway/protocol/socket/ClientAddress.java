@@ -39,7 +39,7 @@ public final class ClientAddress {
      * Returns the client address of a request with the given headers, which arrived from {@code peer}. Each proxy
      * appends an entry, so the client's is the last one that is not a listed proxy. Clients can forge earlier ones.
      */
-    public static String of(final MultiMap headers, final SocketAddress peer, final Authenticator authenticator) {
+    static String of(final MultiMap headers, final SocketAddress peer, final Authenticator authenticator) {
         String client = peer.hostAddress();
         final List<String> lines = authenticator.isProxy(client) ? headers.getAll(FORWARDED) : List.of();
         for (int i = lines.size() - 1; i >= 0; i--) {

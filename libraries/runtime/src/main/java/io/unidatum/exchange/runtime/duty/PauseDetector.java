@@ -10,7 +10,7 @@ import org.agrona.concurrent.NanoClock;
 public final class PauseDetector {
     /** The interval at which the thread is to tick. It may tick more often. */
     public static final long TICK_MS = 50;
-    /** The interval that suffices for a thread without sockets, whose input nobody waits for. */
+    /** The tick interval of a thread that has no sockets, and therefore no pending input. */
     public static final long IDLE_TICK_MS = 200;
 
     /** A shorter delay is no pause. It fits many times into the margin between a deadline and a request's memory. */

@@ -4,7 +4,7 @@ import io.unidatum.exchange.benchmarks.Settings;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** What the benchmarks of the whole exchange do about its limits. Only the rate limits differ from the defaults. */
+/** The limits for benchmarks of the whole exchange. Only the rate limits differ from the defaults. */
 public final class Limits {
     /** Settings that lift the gateway's rate limits. */
     static final Map<String, String> LIFTED =

@@ -33,7 +33,7 @@ final class SessionStore implements MessageStore {
     private int nextIn;
     private long position;
 
-    /** {@code onChanged} is told of each change of a write, and must seal that write soon. */
+    /** {@code onChanged} is called after each change to a write. It must seal that write promptly. */
     SessionStore(final StoreWatch watch, final SessionState state, final Consumer<SessionWrite> onChanged) {
         this.watch = watch;
         this.onChanged = onChanged;
