@@ -1805,7 +1805,7 @@ components:
         time: {type: string, format: date-time}
         services:
           type: object
-          description: "`trading` (orders are accepted), `market_data`, `funds` (deposits and withdrawals) and, with user accounts, `log_in`"
+          description: "`trading` (orders are accepted), `funds` (deposits and withdrawals), `market_data` with a publisher, and `log_in` with user accounts"
           additionalProperties: {type: string, enum: [up, down]}
         history:
           type: object
@@ -1815,6 +1815,7 @@ components:
           properties:
             since: {type: string, format: date-time, nullable: true, description: Null until a whole minute is measured}
             until: {type: string, format: date-time, nullable: true}
+            market_data_since: {type: string, format: date-time, nullable: true, description: "When the history of market_data begins; null if it has none"}
             log_in_since: {type: string, format: date-time, nullable: true, description: "When the history of log_in begins; null if it has none"}
             uptime_percent: {type: object, nullable: true, additionalProperties: {type: number}, description: "By service, rounded down"}
             days:
@@ -1841,6 +1842,16 @@ components:
                   ended: {type: string, format: date-time, nullable: true, description: Null while it lasts}
                   down_seconds: {type: object, additionalProperties: {type: integer}, description: By service}
                   notes: {type: array, items: {$ref: "#/components/schemas/StatusNote"}}
+            leader_changes:
+              type: array
+              description: The latest 200 elections, newest first, also those that were too short for an incident
+              items:
+                type: object
+                required: [time, term, leader]
+                properties:
+                  time: {type: string, format: date-time, description: When the first gateway learnt of the new leader}
+                  term: {type: integer, format: int64}
+                  leader: {type: integer, description: "Its member id, which may be that of the previous leader"}
             announcements: {type: array, items: {$ref: "#/components/schemas/StatusNote"}, description: Of the last 14 days}
     StatusNote:
       type: object

@@ -76,6 +76,8 @@ DECLARE
   first_derived bigint := (SELECT first_trade_id FROM ledger_layout);
   follows_archive boolean := previous.sequence > 0 AND previous.sequence = (SELECT sequence FROM opening_position);
   assets_held integer[] := ARRAY(SELECT asset_id FROM balances WHERE account_id = owner);
+  -- A fee can pass through one of the exchange's own accounts without creating a balance.
+  assets_booked integer[] := CASE WHEN owner < 1000 THEN ARRAY(SELECT asset_id FROM assets) ELSE assets_held END;
 BEGIN
   WITH fills AS MATERIALIZED (
     -- Summing by market first is several times as fast as deriving each entry.
@@ -104,7 +106,7 @@ BEGIN
     GROUP BY instrument_id),
   changes (asset_id, kind, amount) AS MATERIALIZED (
     SELECT held.id, e.kind::integer, sum(e.amount)
-    FROM unnest(assets_held) AS held (id) CROSS JOIN LATERAL (
+    FROM unnest(assets_booked) AS held (id) CROSS JOIN LATERAL (
       SELECT kind, amount FROM stored_entries
       WHERE account_id = ANY (ARRAY[owner]) AND asset_id = held.id AND sequence > previous.sequence AND sequence <= event
         AND booked_at BETWEEN since AND until
@@ -685,6 +687,33 @@ AS $function$
 $function$;
 COMMENT ON FUNCTION people.withdrawal_obstacle(bigint,pg_catalog.text,pg_catalog.text,timestamp with time zone,pg_catalog.text) IS 'Why a withdrawal must not be paid, by its owner''s address book and the bank''s code; null if it may be';
 
+CREATE OR REPLACE FUNCTION public.record_leader(new_term bigint, new_leader integer, reported_at timestamp with time zone)
+ RETURNS void
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'pg_catalog', 'public', 'pg_temp'
+AS $function$
+DECLARE
+  -- A gateway with a wrong clock must not put a term ahead of later ones.
+  seen CONSTANT timestamptz := least(reported_at, now());
+  known timestamptz;
+BEGIN
+  PERFORM require_status_writer();
+  PERFORM pg_advisory_xact_lock(hashtext('status_leaders'));
+  -- Every gateway reports every term, and the current one again when it starts. Only a term that had been replaced
+  -- long before the report is a new one with an old number. The minute allows for slow gateways and for their clocks.
+  SELECT min(seen_at) INTO known FROM status_leaders
+  WHERE term = new_term AND leader = new_leader AND seen_at >= coalesce(
+    (SELECT max(seen_at) FROM status_leaders WHERE seen_at < seen - interval '1 minute'), '-infinity');
+  IF known IS NULL THEN
+    INSERT INTO status_leaders VALUES (seen, new_term, new_leader) ON CONFLICT DO NOTHING;
+  ELSIF seen < known THEN
+    UPDATE status_leaders SET seen_at = seen WHERE seen_at = known AND term = new_term;
+  END IF;
+  DELETE FROM status_leaders
+  WHERE seen_at < (SELECT max(seen_at) FROM status_leaders WHERE seen_at < now() - interval '91 days');
+END $function$;
+
 CREATE OR REPLACE FUNCTION public.refuse_change()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -745,6 +774,18 @@ AS $function$
     AS names (released, compact)
   WHERE (SELECT switched_at IS NULL FROM ledger_layout) $function$;
 COMMENT ON FUNCTION replaced_tables() IS 'The tables that the switch has yet to replace, and a view of their future rows';
+
+CREATE OR REPLACE FUNCTION public.require_status_writer()
+ RETURNS void
+ LANGUAGE plpgsql
+ SET search_path TO 'pg_catalog', 'pg_temp'
+AS $function$
+BEGIN
+  IF NOT pg_has_role(session_user, current_user, 'MEMBER') AND NOT EXISTS (
+      SELECT FROM pg_namespace WHERE nspname = 'fix' AND pg_has_role(session_user, nspowner, 'MEMBER')) THEN
+    RAISE insufficient_privilege USING MESSAGE = 'only the gateways'' role, which owns the schema fix, records status';
+  END IF;
+END $function$;
 
 CREATE OR REPLACE FUNCTION public.side_name(code smallint)
  RETURNS text
@@ -981,6 +1022,73 @@ AS $function$
   WHERE leg.amount IS NOT NULL GROUP BY 1, 2 $function$;
 COMMENT ON FUNCTION trade_totals(bigint,bigint) IS 'The sums of the entries that derive from a range of trades, kept ones included';
 
+CREATE OR REPLACE FUNCTION public.trades_after(after_trade_id bigint, after_sequence bigint, max_rows integer DEFAULT 1000)
+ RETURNS TABLE(trade_id bigint, symbol text, price numeric, quantity numeric, notional numeric, taker_side text, maker_order_id bigint, taker_order_id bigint, maker_account bigint, taker_account bigint, maker_fee numeric, taker_fee numeric, sequence bigint, traded_at timestamp with time zone, kind text)
+ LANGUAGE plpgsql
+ STABLE SECURITY DEFINER
+ SET search_path TO 'pg_catalog', 'public', 'pg_temp'
+ SET plan_cache_mode TO 'force_custom_plan'
+AS $function$
+#variable_conflict use_column
+DECLARE
+  written bigint;
+  missing record;
+  survivor record;
+BEGIN
+  IF NOT has_table_privilege(session_user, 'trades', 'SELECT') AND NOT EXISTS (
+      SELECT FROM pg_roles WHERE rolname = 'trade_feed' AND pg_has_role(session_user, oid, 'MEMBER')) THEN
+    RAISE insufficient_privilege USING MESSAGE = 'only the role trade_feed and its members may read the trade feed';
+  END IF;
+  IF (after_trade_id >= 0 AND after_sequence >= 0 AND (after_trade_id = 0) = (after_sequence = 0)
+      AND max_rows BETWEEN 1 AND 100000) IS NOT TRUE THEN
+    RAISE invalid_parameter_value USING
+      MESSAGE = 'give a trade''s trade_id and sequence, or 0 and 0, and ask for 1 to 100000 rows';
+  END IF;
+
+  written := coalesce((SELECT sequence FROM journal_position WHERE consumer = 'ledger'), 0);
+  IF after_sequence > written THEN
+    RAISE 'the ledger is at sequence %, before %: try again when it has caught up', written, after_sequence
+      USING ERRCODE = 'TF001';
+  END IF;
+
+  -- An exported period counts as missing, because its partitions can be replaced under this snapshot.
+  SELECT * INTO missing
+  FROM (SELECT *, lag(last_trade_id, 1, 0::bigint) OVER (ORDER BY to_time) AS previous_trade_id FROM archive_periods) p
+  WHERE state IN ('exported', 'archived', 'restoring') AND last_trade_id > greatest(after_trade_id, previous_trade_id)
+  ORDER BY to_time LIMIT 1;
+  IF after_trade_id >= missing.previous_trade_id THEN
+    RAISE 'the next trades are archived: run exchange history restore --from % --before %',
+      (missing.from_time AT TIME ZONE 'UTC')::date, (missing.to_time AT TIME ZONE 'UTC')::date
+      USING ERRCODE = 'TF002',
+        HINT = format('To leave them out, continue after (%s, %s).', missing.last_trade_id, missing.last_sequence);
+  END IF;
+
+  -- The end of an archived period stands in for the row of its last trade.
+  IF after_trade_id > 0
+      AND NOT EXISTS (SELECT FROM trades WHERE trade_id = after_trade_id AND sequence = after_sequence)
+      AND NOT EXISTS (SELECT FROM archive_periods WHERE last_trade_id = after_trade_id AND last_sequence >= after_sequence)
+  THEN
+    SELECT * INTO survivor FROM (
+      (SELECT trade_id, sequence FROM trades WHERE trade_id <= after_trade_id AND sequence < after_sequence
+        ORDER BY trade_id DESC LIMIT 1)
+      UNION ALL SELECT last_trade_id, last_sequence FROM archive_periods
+        WHERE last_trade_id BETWEEN 1 AND after_trade_id AND last_sequence < after_sequence
+      UNION ALL SELECT 0, 0) earlier
+    ORDER BY trade_id DESC, sequence LIMIT 1;
+    RAISE 'there is no trade % at sequence %: if a restore or take-over has lost it, '
+      'discard what you have stored after (%, %), and continue from there',
+      after_trade_id, after_sequence, survivor.trade_id, survivor.sequence USING ERRCODE = 'TF003';
+  END IF;
+
+  RETURN QUERY
+    SELECT trade_id, symbol, price, quantity, notional, taker_side, maker_order_id, taker_order_id, maker_account,
+      taker_account, maker_fee, taker_fee, sequence, traded_at, kind
+    FROM trades_decimal
+    WHERE trade_id > after_trade_id AND (missing.previous_trade_id IS NULL OR trade_id <= missing.previous_trade_id)
+    ORDER BY trade_id LIMIT max_rows;
+END $function$;
+COMMENT ON FUNCTION trades_after(bigint,bigint,integer) IS 'The trades that follow a stored one, in order. It fails rather than skip a trade';
+
 CREATE OR REPLACE FUNCTION public.use_compact_layout()
  RETURNS void
  LANGUAGE plpgsql
@@ -1130,7 +1238,7 @@ CREATE TABLE api_keys (
   updated_at timestamp with time zone NOT NULL,
   owner text,
   PRIMARY KEY (api_key_id),
-  CHECK (owner = ANY (ARRAY['OPERATOR'::text, 'CUSTOMER'::text]))
+  CHECK (owner = ANY (ARRAY['OPERATOR'::text, 'CUSTOMER'::text, 'BACK_END'::text]))
 );
 COMMENT ON TABLE api_keys IS 'API keys; their secrets are nowhere in the exchange''s records';
 COMMENT ON COLUMN api_keys.generation IS 'Counts up when the secret is rolled';
@@ -1216,6 +1324,28 @@ COMMENT ON TABLE auctions IS 'Results of call auctions, append-only; the trades 
 COMMENT ON COLUMN auctions.price IS 'Quote units per base unit, 10^-8; 0: nothing crossed';
 COMMENT ON COLUMN auctions.volume IS 'Base units, 10^-8: what could trade at that price';
 COMMENT ON COLUMN auctions.surplus IS 'Base units, 10^-8: buy less sell quantity at that price';
+
+CREATE TABLE back_end_accounts (
+  account_id bigint NOT NULL,
+  external_id text NOT NULL,
+  block_id bigint,
+  PRIMARY KEY (account_id)
+);
+CREATE INDEX back_end_accounts_id ON back_end_accounts USING btree (external_id);
+COMMENT ON TABLE back_end_accounts IS 'The accounts that a firm''s back end has opened';
+COMMENT ON COLUMN back_end_accounts.external_id IS 'The back end''s own id of the account';
+COMMENT ON COLUMN back_end_accounts.block_id IS 'The sequence in admin_audit of the back end''s own block; null if none is in force';
+
+CREATE TABLE back_end_keys (
+  api_key_id bigint NOT NULL,
+  account_id bigint NOT NULL,
+  external_id text NOT NULL,
+  issued_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (api_key_id)
+);
+CREATE INDEX back_end_keys_id ON back_end_keys USING btree (account_id, external_id);
+COMMENT ON TABLE back_end_keys IS 'The API keys that a firm''s back end has issued; api_keys has their state';
+COMMENT ON COLUMN back_end_keys.external_id IS 'The back end''s own id of the key, within the account';
 
 CREATE TABLE balance_checkpoints (
   account_id bigint NOT NULL,
@@ -2989,10 +3119,21 @@ CREATE TABLE status_days (
 );
 COMMENT ON TABLE status_days IS 'The sum of the latencies in status_minutes, by UTC day';
 
+CREATE TABLE status_leaders (
+  seen_at timestamp with time zone NOT NULL,
+  term bigint NOT NULL,
+  leader integer NOT NULL,
+  PRIMARY KEY (seen_at, term)
+);
+COMMENT ON TABLE status_leaders IS 'The leadership terms that gateways saw in 91 days, and the one before them';
+COMMENT ON COLUMN status_leaders.seen_at IS 'When the first gateway learnt of the term';
+COMMENT ON COLUMN status_leaders.term IS 'Raft term; a restore of the nodes can repeat one';
+COMMENT ON COLUMN status_leaders.leader IS 'Member id';
+
 CREATE TABLE status_minutes (
   minute timestamp with time zone NOT NULL,
   trading bit(60) NOT NULL DEFAULT (~ (0)::bit(60)),
-  market_data bit(60) NOT NULL DEFAULT (~ (0)::bit(60)),
+  market_data bit(60) DEFAULT (~ (0)::bit(60)),
   funds bit(60) NOT NULL DEFAULT (~ (0)::bit(60)),
   latencies jsonb NOT NULL DEFAULT '{}'::jsonb,
   ledger_lag_ms bigint,
@@ -3001,11 +3142,14 @@ CREATE TABLE status_minutes (
   log_in bit(60),
   PRIMARY KEY (minute)
 );
-CREATE INDEX status_minutes_down ON status_minutes USING btree (minute) WHERE ((trading | market_data) | funds) <> 0::bit(60);
+CREATE INDEX status_minutes_down ON status_minutes USING btree (minute) WHERE (trading | funds) <> 0::bit(60) OR market_data <> 0::bit(60);
 CREATE INDEX status_minutes_log_in ON status_minutes USING btree (minute) WHERE log_in IS NOT NULL;
 CREATE INDEX status_minutes_log_in_down ON status_minutes USING btree (minute) WHERE log_in <> 0::bit(60);
+CREATE INDEX status_minutes_market_data ON status_minutes USING btree (minute) WHERE market_data IS NOT NULL;
+CREATE INDEX status_minutes_no_market_data ON status_minutes USING btree (minute) WHERE market_data IS NULL;
 COMMENT ON TABLE status_minutes IS 'What the gateways measured, for 91 days and without gaps';
 COMMENT ON COLUMN status_minutes.trading IS 'A bit a second: 1 if no gateway saw it work. Likewise market_data, funds';
+COMMENT ON COLUMN status_minutes.market_data IS 'Like trading; null if no gateway was configured with a publisher';
 COMMENT ON COLUMN status_minutes.latencies IS 'Number of commands by the upper bound of their latency, in ms';
 COMMENT ON COLUMN status_minutes.disk_percent IS 'Of the fullest node';
 COMMENT ON COLUMN status_minutes.gateways IS 'Whose measurements are in it, so that a repeated one counts once';
@@ -3413,10 +3557,7 @@ DECLARE
   first timestamptz;
   last timestamptz;
 BEGIN
-  IF NOT pg_has_role(session_user, current_user, 'MEMBER') AND NOT EXISTS (
-      SELECT FROM pg_namespace WHERE nspname = 'fix' AND pg_has_role(session_user, nspowner, 'MEMBER')) THEN
-    RAISE insufficient_privilege USING MESSAGE = 'only the gateways'' role, which owns the schema fix, records status';
-  END IF;
+  PERFORM require_status_writer();
   PERFORM pg_advisory_xact_lock(hashtext('status_minutes'));
   SELECT min(minute), max(minute) INTO first, last FROM status_minutes;
   -- Setting an exchange up is no outage, and a gateway with a wrong clock must not fill the future with one.
@@ -3428,11 +3569,18 @@ BEGIN
   IF measured.log_in <> 0::bit(60) AND NOT EXISTS (SELECT FROM status_minutes WHERE log_in IS NOT NULL) THEN
     measured.log_in := NULL;
   END IF;
-  INSERT INTO status_minutes (minute, log_in) SELECT generate_series(
+  -- Nor is the time before a gateway's start an outage of the publisher that was added with that start.
+  IF measured.market_data <> 0::bit(60) AND EXISTS (
+      SELECT FROM status_minutes WHERE minute = least(last, measured.minute - interval '1 minute')
+        AND market_data IS NULL AND gateway <> ALL (gateways)) THEN
+    measured.market_data := NULL;
+  END IF;
+  INSERT INTO status_minutes (minute, market_data, log_in) SELECT generate_series(
     greatest(coalesce(last + interval '1 minute', measured.minute), oldest), measured.minute, interval '1 minute'),
+    CASE WHEN measured.market_data IS NOT NULL THEN ~0::bit(60) END,
     CASE WHEN measured.log_in IS NOT NULL THEN ~0::bit(60) END;
-  UPDATE status_minutes m SET trading = m.trading & measured.trading,
-    market_data = m.market_data & measured.market_data, funds = m.funds & measured.funds,
+  UPDATE status_minutes m SET trading = m.trading & measured.trading, funds = m.funds & measured.funds,
+    market_data = coalesce(m.market_data & measured.market_data, m.market_data, measured.market_data),
     log_in = coalesce(m.log_in & measured.log_in, m.log_in, measured.log_in),
     latencies = add_latencies(m.latencies, measured.latencies),
     ledger_lag_ms = greatest(m.ledger_lag_ms, measured.ledger_lag_ms),

@@ -131,7 +131,8 @@ try {
   await client.loadHttpProxyAgent();
   await Promise.all([client.loadMarkets(), other.loadMarkets()]);
   await Promise.all([client.cancelAllOrders(symbol), other.cancelAllOrders(symbol)]);
-  await other.createOrder(symbol, "limit", "sell", 5, 2100);
+  // A market order buys from this ask, so it must lie within the protection band of the first trade, at 1901.
+  await other.createOrder(symbol, "limit", "sell", 5, 2050);
   await overTheStream(client, other);
   await overRest(client);
   await withALostResponse(client);

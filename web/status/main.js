@@ -13,6 +13,7 @@ const DAY_MS = 86_400_000;
 /** A day with less downtime is shown as a good one, and one with more than the second as a bad one. */
 const NOTICEABLE_S = 10;
 const SERIOUS_S = 1_800;
+const OPTIONAL = ['market_data', 'log_in'];
 
 const find = (id) => document.getElementById(id);
 const dateOf = ({ day }) => new Date(day).toLocaleDateString(locale, { month: 'short', day: 'numeric', timeZone: 'UTC' });
@@ -50,6 +51,9 @@ const incident = (each) => h('li', {},
   h('div', { class: 'head' }, h('h3', {}, titleOf(each)), h('span', { class: `label ${each.ended ? '' : 'stop'}` }, each.ended ? t`Resolved` : t`Ongoing`)),
   h('p', { class: 'hint' }, each.ended ? t`${moment(each.began)} to ${moment(each.ended)}` : t`Since ${moment(each.began)}`, ` · ${downtimeOf(each)}`), ...each.notes.map(note));
 
+const leaderChange = ({ time, term, leader }) => h('li', {},
+  h('div', { class: 'head' }, h('span', {}, t`Node ${leader} became the leader in term ${term}`), h('time', { class: 'hint', datetime: time }, moment(time))));
+
 /** What has not changed stays, with its focus. */
 function fill(id, ...children) {
   const fresh = h('div', {}, ...children);
@@ -74,12 +78,15 @@ function draw({ time, services, history }) {
   const days = lastDays(time, history);
   const incidents = history?.incidents ?? [];
   fill('announcements', ...(history?.announcements ?? []).map(note));
-  // Log-in may have a shorter history than the other services.
-  const logInDays = days.map((each) => (each.day >= history?.log_in_since?.slice(0, 10) ? each : { day: each.day }));
-  fill('services', ...offered.map((key) => service(key, services[key], key === 'log_in' ? logInDays : days, history?.uptime_percent?.[key])));
+  // An optional service may have a shorter history than the others.
+  const daysOf = (key) => (OPTIONAL.includes(key) ? days.map((each) => (each.day >= history?.[`${key}_since`]?.slice(0, 10) ? each : { day: each.day })) : days);
+  fill('services', ...offered.map((key) => service(key, services[key], daysOf(key), history?.uptime_percent?.[key])));
   fill('latency', history ? latency(days) : h('p', { class: 'hint' }, t`The history is not available right now.`));
   fill('incidents', incidents.length > 0 ? h('ol', {}, ...incidents.map(incident))
     : h('p', { class: 'hint' }, !history ? t`The history is not available right now.` : history.since ? t`None since ${moment(history.since)}.` : t`Measuring has just begun.`));
+  const changes = history?.leader_changes ?? [];
+  fill('leaders', h('ol', {}, ...changes.map(leaderChange)));
+  find('leader-changes').hidden = changes.length === 0;
   write(find('measured'), history?.until ? t`Measured until ${moment(history.until)}.` : '');
 }
 

@@ -1,4 +1,4 @@
-// The exchange's rules for stops and linked orders, as far as the page must know them (docs/traders/matching.md).
+// The exchange's rules for stops and linked orders, as far as the page must know them (docs/traders/lists-and-quotes.md).
 
 import { larger, smaller, units } from './decimal.js';
 

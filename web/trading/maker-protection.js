@@ -1,4 +1,4 @@
-// Market-maker protection in the market that is shown (docs/traders/matching.md).
+// Market-maker protection in the market that is shown (docs/traders/lists-and-quotes.md).
 
 import { editable, read, text, time } from './decimal.js';
 import { h, notify } from './dom.js';

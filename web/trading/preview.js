@@ -1,4 +1,4 @@
-// What an order would hold and cost, by the exchange's own rules (docs/traders/matching.md, "Holds" and "Fees").
+// What an order would hold and cost, by the exchange's own rules (docs/traders/orders.md and fees-and-limits.md).
 
 import { ONE, ceilDiv, larger, smaller, times, units } from './decimal.js';
 

@@ -165,7 +165,7 @@
     <enum name="Role" encodingType="uint8" description="What an authenticated public key may do">
         <validValue name="OPERATOR" description="Administration, adjustments, halts; not trading">1</validValue>
         <validValue name="GATEWAY" description="Trading commands for any account">2</validValue>
-        <validValue name="ADAPTER" description="Deposits, the ends of withdrawals, acknowledgement of the journal">3</validValue>
+        <validValue name="ADAPTER" description="Deposits, the ends of withdrawals, acknowledgement of the journal, a back end's accounts">3</validValue>
         <validValue name="NODE" description="A cluster node's own reports; needs encoding version 3">4</validValue>
         <validValue name="ACCOUNTS" description="Opens people's accounts, makes and ends their keys; needs encoding version 5">5</validValue>
     </enum>
@@ -177,6 +177,7 @@
     <enum name="KeyOwner" encodingType="uint8" description="Who has created an API key">
         <validValue name="OPERATOR">1</validValue>
         <validValue name="CUSTOMER" description="The customer, through the accounts service. Sessions are such keys too">2</validValue>
+        <validValue name="BACK_END" description="A firm's back end, through the ledger adapter">3</validValue>
     </enum>
     <enum name="BalanceChangeKind" encodingType="uint8">
         <validValue name="DEPOSIT">1</validValue>

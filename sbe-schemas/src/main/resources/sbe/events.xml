@@ -38,6 +38,13 @@
             <choice name="lastOfCommand" description="The command's last frame">0</choice>
             <choice name="afterGap" description="Sequences were skipped before this frame">1</choice>
         </set>
+        <enum name="BackEndChange" encodingType="uint8">
+            <validValue name="OPENED">1</validValue>
+            <validValue name="KEY_ISSUED">2</validValue>
+            <validValue name="KEY_REVOKED">3</validValue>
+            <validValue name="BLOCKED" description="The event's sequence is the id of the block">4</validValue>
+            <validValue name="UNBLOCKED" description="By the back end or an operator. Another block may remain">5</validValue>
+        </enum>
     </types>
 
     <sbe:message name="JournalFrame" id="1" description="Stands at the start of every journal frame">
@@ -536,5 +543,15 @@
         <field name="scale" id="4" type="uint32" description="Coins in one listed unit"/>
         <field name="decimals" id="5" type="uint8" description="Of deposits and withdrawals"/>
         <field name="reason" id="6" type="reasonText"/>
+    </sbe:message>
+
+    <!-- 80 to 89: a firm's back end -->
+    <sbe:message name="BackEndChanged" id="80" sinceVersion="9" description="Follows the AccountChanged or ApiKeyChanged of the
+        same command, if that has one">
+        <field name="origin" id="1" type="origin"/>
+        <field name="account" id="2" type="uint64"/>
+        <field name="apiKeyId" id="3" type="uint64" description="0 unless a key has changed"/>
+        <field name="change" id="4" type="BackEndChange"/>
+        <field name="text" id="5" type="reasonText" description="The back end's id of the account or key, or the reason of a block"/>
     </sbe:message>
 </sbe:messageSchema>

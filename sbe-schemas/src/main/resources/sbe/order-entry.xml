@@ -581,7 +581,7 @@
         <field name="reason" id="4" type="reasonText"/>
     </sbe:message>
     <sbe:message name="AcknowledgeJournal" id="47" sinceVersion="2" description="A registered consumer has all up to here, flushed;
-        role adapter. It may go back, after a restore, but not below the floor.">
+        role adapter, or operator from encoding version 14 on. It may go back, after a restore, but not below the floor.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="consumer" id="2" type="consumerName"/>
         <field name="sequence" id="3" type="int64" description="Last event it has"/>
@@ -683,6 +683,26 @@
         CLOSED, unless one of them is blocked or has open orders or withdrawals. Role operator or accounts.">
         <field name="header" id="1" type="commandHeader"/>
         <field name="reason" id="2" type="reasonText"/>
+    </sbe:message>
+    <sbe:message name="OpenBackEndAccount" id="59" sinceVersion="11" description="Creates header.account, from 500,000,000 to
+        999,999,999, as an account of a firm's back end. Role adapter, or operator for a recovery.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="externalId" id="2" type="reasonText" description="The back end's own id of the account; not empty"/>
+    </sbe:message>
+    <sbe:message name="SetBackEndKey" id="60" sinceVersion="11" description="Issues a new API key for an account of the back
+        end, or revokes a key that was issued in this way. It never changes a key otherwise. Role adapter.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="apiKeyId" id="2" type="uint64"/>
+        <field name="permissions" id="3" type="ApiPermissions" description="Of a new key"/>
+        <field name="enabled" id="4" type="BooleanType" description="TRUE issues, and FALSE revokes"/>
+        <field name="externalId" id="5" type="reasonText" description="The back end's own id of the key; not empty"/>
+    </sbe:message>
+    <sbe:message name="SetBackEndBlock" id="61" sinceVersion="11" description="Places or lifts the back end's own block of one of
+        its accounts. Any other block stays in force. Role adapter, or operator for a recovery.">
+        <field name="header" id="1" type="commandHeader"/>
+        <field name="liftedBlock" id="2" type="int64" description="0 places a block. Otherwise the sequence of the BackEndChanged
+            that has placed the block to lift; nothing happens if that block is not in force"/>
+        <field name="reason" id="3" type="reasonText"/>
     </sbe:message>
 
     <!-- 100 and above: answers, by egress to the session that asked -->

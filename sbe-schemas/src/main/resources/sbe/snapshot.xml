@@ -14,8 +14,8 @@
   ChargedOrderState, ListedOrderState (both by account, order), VolumeTierState (by tier), MarketFeesState (by instrument,
   tier), FirmVolumeState (by account), VolumeDayState (by account, day), MakerProtectionState (by account, instrument),
   MakerFillState (by account, instrument, slot), FirmTimerState (by account), SenderState (by epoch), SenderOutcomeState (by
-  epoch, number), PurgeState (in the order of their turns); SnapshotEnd. One message is one Aeron
-  fragment; all are fixed blocks.
+  epoch, number), PurgeState (in the order of their turns), BackEndAccountState (by account); SnapshotEnd. One message is
+  one Aeron fragment; all are fixed blocks.
   Until encoding version 3 is switched on, snapshots are written as version 2: without what schema version 2 added. Version 4,
   with what schema version 3 added, comes with encoding version 5; version 5 with encoding version 7, 6 with 8, 7 with 9,
   8 with 10, 9 with 11, 10 with 12, and 11 with 14.
@@ -342,6 +342,11 @@
         <field name="instrumentId" id="1" type="uint32"/>
         <field name="coversBuys" id="2" type="BooleanType" description="An operator's mass cancel covers its buy orders"/>
         <field name="coversSells" id="3" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="BackEndAccountState" id="37" sinceVersion="10" description="An account that a firm's back end has opened">
+        <field name="account" id="1" type="uint64"/>
+        <field name="blockId" id="2" type="int64" description="The back end's block; 0: none"/>
+        <field name="onlyBlock" id="3" type="BooleanType" description="Whether lifting that block makes the account active"/>
     </sbe:message>
     <sbe:message name="SnapshotEnd" id="20">
         <field name="messageCount" id="1" type="int64" description="Messages before this one"/>

@@ -54,6 +54,8 @@ DECLARE
   first_derived bigint := (SELECT first_trade_id FROM ledger_layout);
   follows_archive boolean := previous.sequence > 0 AND previous.sequence = (SELECT sequence FROM opening_position);
   assets_held integer[] := ARRAY(SELECT asset_id FROM balances WHERE account_id = owner);
+  -- A fee can pass through one of the exchange's own accounts without creating a balance.
+  assets_booked integer[] := CASE WHEN owner < 1000 THEN ARRAY(SELECT asset_id FROM assets) ELSE assets_held END;
 BEGIN
   WITH fills AS MATERIALIZED (
     -- Summing by market first is several times as fast as deriving each entry.
@@ -82,7 +84,7 @@ BEGIN
     GROUP BY instrument_id),
   changes (asset_id, kind, amount) AS MATERIALIZED (
     SELECT held.id, e.kind::integer, sum(e.amount)
-    FROM unnest(assets_held) AS held (id) CROSS JOIN LATERAL (
+    FROM unnest(assets_booked) AS held (id) CROSS JOIN LATERAL (
       SELECT kind, amount FROM stored_entries
       WHERE account_id = ANY (ARRAY[owner]) AND asset_id = held.id AND sequence > previous.sequence AND sequence <= event
         AND booked_at BETWEEN since AND until

@@ -93,7 +93,7 @@ public final class ExchangeNodeContext {
     /** The length of the archive's segment files, which are created as sparse files. */
     public int archiveSegmentLength = 64 * 1024 * 1024;
 
-    /** The term length of ingress, egress, consensus and internal streams. */
+    /** The term length of consensus and internal streams, and of ingress and egress unless a client sets its own. */
     public int streamTermLength = 1024 * 1024;
 
     /** How far the journal and other internal streams may run ahead of their readers; 0 = half a term. */

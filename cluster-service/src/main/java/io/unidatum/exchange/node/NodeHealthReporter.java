@@ -177,6 +177,7 @@ final class NodeHealthReporter {
                 disk.snapshots(),
                 retention.floorSequence(),
                 retention.floorPosition(),
+                retention.heldBytes(),
                 disk.journalStart(),
                 disk.logStart(),
                 disk.diskUsedBytes(),

@@ -100,6 +100,10 @@ final class NodeMetrics {
                         .floorSequence())
                 .gauge("exchange_node_floor_position", "Journal position after that event", node -> node.disk()
                         .floorPosition())
+                .gauge(
+                        "exchange_node_journal_held_bytes",
+                        "Journal older than the margin that a consumer has not acknowledged",
+                        node -> node.disk().journalHeldBytes())
                 .gauge("exchange_node_journal_start", "Position at which the node's journal begins", node -> node.disk()
                         .journalStart())
                 .gauge("exchange_node_log_start", "Position at which the node's log begins", node -> node.disk()

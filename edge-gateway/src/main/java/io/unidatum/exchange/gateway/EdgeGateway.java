@@ -25,6 +25,7 @@ import io.unidatum.exchange.gateway.core.view.ReadModel;
 import io.unidatum.exchange.gateway.ops.health.GatewayHealthMetrics;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
 import io.unidatum.exchange.gateway.ops.health.HealthPolling;
+import io.unidatum.exchange.gateway.ops.status.LeaderRecorder;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryVerticle;
 import io.unidatum.exchange.gateway.protocol.binary.MarketDataSessions;
@@ -55,6 +56,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -176,6 +178,8 @@ public final class EdgeGateway implements AutoCloseable {
         // WindowShares divides the second half among firms.
         clientContext.windowSize = 2 * ctx.limits.windowSize;
         clientContext.numbersCommands = true;
+        final LeaderRecorder leaders = new LeaderRecorder(InstantSource.system());
+        clientContext.leaderListener = leaders;
         final ClusterClient client = parts.keep(ClusterClient.launch(clientContext));
         clusterSessionId = client::clusterSessionId;
         final Metrics metrics = parts.keep(new Metrics("gateway"));
@@ -220,7 +224,7 @@ public final class EdgeGateway implements AutoCloseable {
             views.history().refuseWhile(monitor::isLedgerHistoryLost);
         }
         GatewayHealthMetrics.register(metrics, monitor);
-        final RestApi api = new RestApi(ctx, vertx, parts, monitor, metrics);
+        final RestApi api = new RestApi(ctx, vertx, parts, monitor, leaders, metrics);
         rest = api.open(
                 trading,
                 views.readModel(),
@@ -365,7 +369,8 @@ public final class EdgeGateway implements AutoCloseable {
         hub = new MarketHub(
                 feed,
                 new PooledSnapshots(views.answers(), this::onMarketLoop),
-                () -> !readModel.hasCaughtUp() || readModel.lateness() != null);
+                () -> !readModel.hasCaughtUp() || readModel.lateness() != null,
+                !ctx.neighbours.feeds.isEmpty());
         views.view().books().listener(feed);
         views.feed().marketData(feed);
         return feed;
@@ -416,6 +421,7 @@ public final class EdgeGateway implements AutoCloseable {
                                 client::status,
                                 views.readModel()::status,
                                 hub::status,
+                                hub.offersTickers(),
                                 views.instruments()::withDelisted,
                                 load::connections,
                                 webSocket::openConnections,

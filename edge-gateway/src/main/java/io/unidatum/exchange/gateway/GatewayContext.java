@@ -57,7 +57,7 @@ public final class GatewayContext extends ComponentContext {
     @Setting(
             name = "MAX_ORDERS_PER_SECOND_PER_ACCOUNT",
             min = 0,
-            text = "Maximum orders per second through one gateway for one account; 0 = no limit")
+            text = "Maximum orders per second through one gateway for one firm; 0 = a fair share")
     public int maxOrdersPerSecondPerAccount;
 
     @Setting(

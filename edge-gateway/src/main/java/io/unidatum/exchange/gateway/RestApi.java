@@ -9,6 +9,7 @@ import io.unidatum.exchange.gateway.core.webhook.WebhookDatabase;
 import io.unidatum.exchange.gateway.core.webhook.WebhookSecrets;
 import io.unidatum.exchange.gateway.core.webhook.Webhooks;
 import io.unidatum.exchange.gateway.ops.health.HealthMonitor;
+import io.unidatum.exchange.gateway.ops.status.LeaderRecorder;
 import io.unidatum.exchange.gateway.ops.status.PublicStatus;
 import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.ledger.Destinations;
@@ -57,6 +58,7 @@ final class RestApi {
             final Vertx vertx,
             final StartedParts parts,
             final HealthMonitor monitor,
+            final LeaderRecorder leaders,
             final Metrics metrics) {
         this.ctx = ctx;
         this.vertx = vertx;
@@ -70,6 +72,7 @@ final class RestApi {
         status = parts.keep(new PublicStatus(
                 vertx,
                 monitor,
+                leaders,
                 metrics,
                 near.postgresUrl.isEmpty()
                         ? null

@@ -8,6 +8,6 @@
  * Tables and units: {@code libraries/ledger-schema/schema.sql} and {@code docs/operators/database.md}.
  *
  * <p>The other packages of this process run as companions. Each may use only those before it: {@code ledger},
- * {@code custody}, {@code decoin}, {@code audit}.
+ * {@code custody}, {@code decoin}, {@code audit}. The package {@code backend} uses only {@code ledger}.
  */
 package io.unidatum.exchange.ledger;

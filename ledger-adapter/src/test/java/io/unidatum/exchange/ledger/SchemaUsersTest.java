@@ -78,6 +78,7 @@ class SchemaUsersTest {
         assertThat(postgres.query(database, "SELECT (to_regclass('public.trades') IS NULL)::text"))
                 .containsExactly("true");
         assertThat(postgres.query(database, "SELECT count(*) FROM candles_1d")).containsExactly("0");
+        assertThat(postgres.query(database, "SELECT * FROM trades_after(0, 0)")).isEmpty();
     }
 
     private Connection connect() throws SQLException {

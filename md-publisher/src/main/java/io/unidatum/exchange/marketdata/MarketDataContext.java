@@ -29,7 +29,7 @@ public final class MarketDataContext extends ComponentContext {
                     + "affect the feed")
     public int takeOverMs = 2_000;
 
-    /** The Redis server or sentinels. The publisher tolerates their being unavailable. */
+    /** The Redis server or sentinels, or null for none. The publisher tolerates their being unavailable. */
     public RedisAddress redis = RedisAddress.of("127.0.0.1", 6379);
 
     /** The number of levels on each side of the books in Redis. */

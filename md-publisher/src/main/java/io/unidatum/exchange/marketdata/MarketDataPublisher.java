@@ -95,7 +95,7 @@ public final class MarketDataPublisher implements AutoCloseable {
         final JournalReaderStatus reader = agent.readerStatus();
         final PublisherState state = agent.state();
         final boolean connected = reader != null && reader.connected();
-        final boolean isHealthy = state == PublisherState.LIVE && connected && redis.isUp();
+        final boolean isHealthy = state == PublisherState.LIVE && connected && redis.status() != HealthStatus.DOWN;
         return new PublisherHealth(
                 state == PublisherState.FAILED ? HealthStatus.DOWN : HealthStatus.upOrDegraded(isHealthy),
                 state.name().toLowerCase(Locale.ROOT),
@@ -104,7 +104,7 @@ public final class MarketDataPublisher implements AutoCloseable {
                 connected && !reader.memberIds().isEmpty() ? reader.memberIds().get(0) : null,
                 reader == null ? 0 : reader.point().position(),
                 reader == null ? -1 : reader.lagBytes(),
-                HealthStatus.upOrDown(redis.isUp()),
+                redis.status(),
                 redis.isActive() ? "ACTIVE" : "STANDBY",
                 agent.receivers(),
                 EncodingVersions.LAST,

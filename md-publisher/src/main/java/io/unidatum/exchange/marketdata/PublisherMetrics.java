@@ -28,7 +28,8 @@ final class PublisherMetrics {
                         "exchange_market_data_lag_bytes",
                         "Bytes of the recording not read yet",
                         PublisherHealth::lagBytes)
-                .gauge("exchange_market_data_redis_up", "1 if Redis answers", PublisherHealth::redis)
+                .gauge("exchange_market_data_redis_up", "1 if Redis answers; NaN without Redis", now -> now.redis()
+                        .ifConfigured())
                 .gauge(
                         "exchange_market_data_receivers",
                         "Receivers of the feed; a gateway with level 3 subscribers counts twice",

@@ -3,6 +3,7 @@ package io.unidatum.exchange.marketdata;
 import io.lettuce.core.RedisException;
 import io.unidatum.exchange.marketdata.RedisMailbox.Request;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -40,17 +41,19 @@ final class RedisWriter implements AutoCloseable {
     }
 
     void start() {
-        thread.start();
+        if (context.redis != null) {
+            thread.start();
+        }
     }
 
-    /** Whether the last request to Redis succeeded. */
-    boolean isUp() {
-        return up;
+    /** Returns UP if the last request to Redis succeeded. */
+    HealthStatus status() {
+        return context.redis == null ? HealthStatus.NOT_CONFIGURED : HealthStatus.upOrDown(up);
     }
 
-    /** Whether this publisher is the active writer. */
+    /** Whether this publisher is the active writer. Without Redis, no publisher stands by for another. */
     boolean isActive() {
-        return active;
+        return active || context.redis == null;
     }
 
     @Override

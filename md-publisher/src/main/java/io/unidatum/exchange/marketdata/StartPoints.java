@@ -70,6 +70,9 @@ final class StartPoints {
     }
 
     private Optional<SavedTrades> loadSavedTrades() {
+        if (context.redis == null) {
+            return Optional.empty();
+        }
         try (RedisStore store = RedisStore.connect(context)) {
             return store.load();
         } catch (final RedisException ex) {

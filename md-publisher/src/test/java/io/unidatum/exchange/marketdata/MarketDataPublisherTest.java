@@ -111,6 +111,27 @@ class MarketDataPublisherTest {
 
     @Test
     @Slow
+    void isHealthyAndPublishesWhereNoRedisIsConfigured() throws IOException {
+        trade(50);
+        CloseHelper.closeAll(receiver, publisher);
+        final MarketDataContext ctx = new MarketDataContext();
+        ctx.members = cluster.members();
+        ctx.feedPort = feedPort;
+        ctx.statusPort = 0;
+        ctx.redis = null;
+        publisher = MarketDataPublisher.launch(ctx);
+        receiver = new FeedReceiver(aeron, feedPort);
+
+        await().atMost(DEADLINE).until(() -> publisher.health().status() == HealthStatus.UP);
+
+        awaitFeed(oracle());
+        assertThat(publisher.health().toMap())
+                .containsEntry("redis", "NOT_CONFIGURED")
+                .containsEntry("role", "ACTIVE");
+    }
+
+    @Test
+    @Slow
     void reportsTheLossOfTheJournal() throws IOException {
         try (ExchangeTestCluster own = ExchangeTestCluster.launch(1)) {
             own.bootstrap(1);

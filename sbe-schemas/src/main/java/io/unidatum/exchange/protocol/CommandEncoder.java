@@ -29,6 +29,7 @@ import io.unidatum.exchange.sbe.order.MoveFundsEncoder;
 import io.unidatum.exchange.sbe.order.NewOcoEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderEncoder;
 import io.unidatum.exchange.sbe.order.NewOrderListEncoder;
+import io.unidatum.exchange.sbe.order.OpenBackEndAccountEncoder;
 import io.unidatum.exchange.sbe.order.OpenSenderEncoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsEncoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashEncoder;
@@ -39,6 +40,8 @@ import io.unidatum.exchange.sbe.order.SetAccountEncoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsEncoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetAssetEncoder;
+import io.unidatum.exchange.sbe.order.SetBackEndBlockEncoder;
+import io.unidatum.exchange.sbe.order.SetBackEndKeyEncoder;
 import io.unidatum.exchange.sbe.order.SetCapacityEncoder;
 import io.unidatum.exchange.sbe.order.SetConnectionEncoder;
 import io.unidatum.exchange.sbe.order.SetConsumerEncoder;
@@ -346,6 +349,18 @@ public final class CommandEncoder {
         return begin(new CloseAccountEncoder());
     }
 
+    public OpenBackEndAccountEncoder openBackEndAccount() {
+        return begin(new OpenBackEndAccountEncoder());
+    }
+
+    public SetBackEndKeyEncoder setBackEndKey() {
+        return begin(new SetBackEndKeyEncoder());
+    }
+
+    public SetBackEndBlockEncoder setBackEndBlock() {
+        return begin(new SetBackEndBlockEncoder());
+    }
+
     public SetFeeTierEncoder setFeeTier() {
         return begin(new SetFeeTierEncoder());
     }
@@ -506,7 +521,10 @@ public final class CommandEncoder {
                     SetAssetEncoder.TEMPLATE_ID,
                     MoveFundsEncoder.TEMPLATE_ID,
                     CloseAccountEncoder.TEMPLATE_ID -> 10;
-            case CancelWithdrawalEncoder.TEMPLATE_ID -> 11;
+            case CancelWithdrawalEncoder.TEMPLATE_ID,
+                    OpenBackEndAccountEncoder.TEMPLATE_ID,
+                    SetBackEndKeyEncoder.TEMPLATE_ID,
+                    SetBackEndBlockEncoder.TEMPLATE_ID -> 11;
             default -> 4;
         };
     }

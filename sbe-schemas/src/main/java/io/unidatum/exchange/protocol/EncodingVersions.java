@@ -55,7 +55,8 @@ public final class EncodingVersions {
      * Makes every block cancel the account's orders, keeps transfers to their asset's decimals, and leaves the request
      * id of a refused withdrawal or transfer free. Adds CancelWithdrawal, and a withdrawal's maximum fee to its event.
      * Keeps market orders near a reference price, and lets every stop wait for liquidity. Adds the cancel reason
-     * {@code RECOVERY}. Allows more remembered requests, and paces firms at their limit.
+     * {@code RECOVERY}. Allows more remembered requests, and paces firms at their limit. Adds the commands of a firm's
+     * back end.
      */
     public static final int SAFEGUARDS = 14;
 

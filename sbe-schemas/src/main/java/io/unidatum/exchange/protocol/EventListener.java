@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
+import io.unidatum.exchange.sbe.event.BackEndChangedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
 import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
@@ -61,6 +62,8 @@ public interface EventListener {
     default void onAssetCreated(final AssetCreatedDecoder event) {}
 
     default void onAuctionUncrossed(final AuctionUncrossedDecoder event) {}
+
+    default void onBackEndChanged(final BackEndChangedDecoder event) {}
 
     default void onBalanceChanged(final BalanceChangedDecoder event) {}
 

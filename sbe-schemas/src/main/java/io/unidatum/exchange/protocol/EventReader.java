@@ -6,6 +6,7 @@ import io.unidatum.exchange.sbe.event.ApiKeyChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetChangedDecoder;
 import io.unidatum.exchange.sbe.event.AssetCreatedDecoder;
 import io.unidatum.exchange.sbe.event.AuctionUncrossedDecoder;
+import io.unidatum.exchange.sbe.event.BackEndChangedDecoder;
 import io.unidatum.exchange.sbe.event.BalanceChangedDecoder;
 import io.unidatum.exchange.sbe.event.CapacityChangedDecoder;
 import io.unidatum.exchange.sbe.event.ConnectionChangedDecoder;
@@ -57,6 +58,7 @@ public final class EventReader {
     private final AssetChangedDecoder assetChanged = known(new AssetChangedDecoder());
     private final AssetCreatedDecoder assetCreated = known(new AssetCreatedDecoder());
     private final AuctionUncrossedDecoder auctionUncrossed = known(new AuctionUncrossedDecoder());
+    private final BackEndChangedDecoder backEndChanged = known(new BackEndChangedDecoder());
     private final BalanceChangedDecoder balanceChanged = known(new BalanceChangedDecoder());
     private final CapacityChangedDecoder capacityChanged = known(new CapacityChangedDecoder());
     private final ConnectionChangedDecoder connectionChanged = known(new ConnectionChangedDecoder());
@@ -118,6 +120,8 @@ public final class EventReader {
                 listener.onAssetCreated(assetCreated.wrap(buffer, offset, blockLength, version));
             case AuctionUncrossedDecoder.TEMPLATE_ID ->
                 listener.onAuctionUncrossed(auctionUncrossed.wrap(buffer, offset, blockLength, version));
+            case BackEndChangedDecoder.TEMPLATE_ID ->
+                listener.onBackEndChanged(backEndChanged.wrap(buffer, offset, blockLength, version));
             case BalanceChangedDecoder.TEMPLATE_ID ->
                 listener.onBalanceChanged(balanceChanged.wrap(buffer, offset, blockLength, version));
             case CapacityChangedDecoder.TEMPLATE_ID ->

@@ -14,6 +14,9 @@ public final class ReservedAccounts {
     /** The smallest id a customer's account can have. */
     public static final long FIRST_CUSTOMER = 1000;
 
+    /** The accounts that a firm's back end opens have ids from this one up to {@link #FIRST_PERSON}. */
+    public static final long FIRST_OF_BACK_END = 500_000_000;
+
     /** The first account id for self-registered users. The accounts service cannot create lower ids. */
     public static final long FIRST_PERSON = 1_000_000_000;
 

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.protocol;
 
+import io.unidatum.exchange.sbe.snapshot.BackEndAccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ConsumerStateDecoder;
@@ -52,6 +53,7 @@ public final class SnapshotOrder {
         SenderStateDecoder.TEMPLATE_ID,
         SenderOutcomeStateDecoder.TEMPLATE_ID,
         PurgeStateDecoder.TEMPLATE_ID,
+        BackEndAccountStateDecoder.TEMPLATE_ID,
     };
 
     private SnapshotOrder() {}

@@ -103,7 +103,7 @@ class CommandEncoderTest {
                             case 38, 53 -> 8;
                             case 5 -> 9;
                             case 54, 55, 56, 57, 58 -> 10;
-                            case 29 -> 11;
+                            case 29, 59, 60, 61 -> 11;
                             default -> 4;
                         });
         for (long field = 1; field <= 6; field++) {

@@ -28,20 +28,25 @@ final class DevOnlyCommand extends BaseCommand {
     @Unmatched
     private List<String> arguments;
 
-    /** Adds a placeholder for each development command that is not on the class path. */
+    /** Adds a placeholder for each development command that the root lacks. */
     static void addMissing(final CommandLine root) {
         NAMES.stream()
                 .filter(name -> !root.getSubcommands().containsKey(name))
                 .forEach(name -> root.addSubcommand(name, new DevOnlyCommand()));
     }
 
-    @Override
-    public Integer call() {
-        spec.commandLine()
+    /** Prints where the named command is to be had, and returns the exit code. */
+    static int explain(final CommandLine commandLine, final String name) {
+        commandLine
                 .getErr()
-                .println("exchange: '" + spec.name() + "' is for development and tests, and not part of the production "
+                .println("exchange: '" + name + "' is for development and tests, and not part of the production "
                         + "distribution. In a checkout of the source, 'make -f Makefile.exchange build' builds the one "
                         + "that has it: tools/cli/target/exchange/bin/exchange");
         return CommandLine.ExitCode.USAGE;
+    }
+
+    @Override
+    public Integer call() {
+        return explain(spec.commandLine(), spec.name());
     }
 }

@@ -138,6 +138,9 @@ public final class ExchangeCommand implements Runnable {
         COMMANDS.forEach(root::addSubcommand);
         root.addSubcommand(new CommandLine.HelpCommand());
         added().forEach(root::addSubcommand);
+        if (!root.getSubcommands().containsKey(ProductionDrillCommand.NAME)) {
+            root.addSubcommand(ProductionDrillCommand.class);
+        }
         DevOnlyCommand.addMissing(root);
         return CommandLines.configured(root, source);
     }

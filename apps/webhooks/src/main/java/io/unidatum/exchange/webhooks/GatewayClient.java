@@ -6,13 +6,10 @@ import io.unidatum.exchange.runtime.http.HttpReply;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -56,8 +53,8 @@ final class GatewayClient {
     }
 
     private static List<Certificate> certificates(final Path file) throws IOException {
-        try (InputStream pem = Files.newInputStream(file)) {
-            return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(pem));
+        try {
+            return BoundedHttpClient.certificates(file);
         } catch (final IOException | CertificateException ex) {
             throw new IOException("WEBHOOKS_GATEWAY_CA_FILE must name a file of certificates in PEM: " + ex, ex);
         }

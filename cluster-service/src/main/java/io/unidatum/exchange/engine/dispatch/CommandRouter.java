@@ -6,6 +6,7 @@ import io.unidatum.exchange.engine.base.Bytes32;
 import io.unidatum.exchange.engine.command.Command;
 import io.unidatum.exchange.engine.events.AccountEvents;
 import io.unidatum.exchange.engine.events.AdminEvents;
+import io.unidatum.exchange.engine.events.BackEndEvents;
 import io.unidatum.exchange.engine.events.FirmEvents;
 import io.unidatum.exchange.engine.events.MarketEvents;
 import io.unidatum.exchange.engine.events.OrderEvents;
@@ -17,6 +18,8 @@ import io.unidatum.exchange.engine.events.SpendingEvents;
 import io.unidatum.exchange.engine.events.WithdrawalEvents;
 import io.unidatum.exchange.engine.handler.CommandHandler;
 import io.unidatum.exchange.engine.handler.accounts.AdjustBalanceHandler;
+import io.unidatum.exchange.engine.handler.accounts.BackEndBlocks;
+import io.unidatum.exchange.engine.handler.accounts.BackEndHandlers;
 import io.unidatum.exchange.engine.handler.accounts.CancelWithdrawalHandler;
 import io.unidatum.exchange.engine.handler.accounts.CloseAccountHandler;
 import io.unidatum.exchange.engine.handler.accounts.CreateAccountHandler;
@@ -100,6 +103,7 @@ import io.unidatum.exchange.sbe.order.MoveFundsDecoder;
 import io.unidatum.exchange.sbe.order.NewOcoDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderDecoder;
 import io.unidatum.exchange.sbe.order.NewOrderListDecoder;
+import io.unidatum.exchange.sbe.order.OpenBackEndAccountDecoder;
 import io.unidatum.exchange.sbe.order.OpenSenderDecoder;
 import io.unidatum.exchange.sbe.order.RaiseIdsDecoder;
 import io.unidatum.exchange.sbe.order.RecordStateHashDecoder;
@@ -111,6 +115,8 @@ import io.unidatum.exchange.sbe.order.SetAccountDecoder;
 import io.unidatum.exchange.sbe.order.SetAccountLimitsDecoder;
 import io.unidatum.exchange.sbe.order.SetApiKeyDecoder;
 import io.unidatum.exchange.sbe.order.SetAssetDecoder;
+import io.unidatum.exchange.sbe.order.SetBackEndBlockDecoder;
+import io.unidatum.exchange.sbe.order.SetBackEndKeyDecoder;
 import io.unidatum.exchange.sbe.order.SetCapacityDecoder;
 import io.unidatum.exchange.sbe.order.SetConnectionDecoder;
 import io.unidatum.exchange.sbe.order.SetConsumerDecoder;
@@ -178,6 +184,8 @@ public final class CommandRouter {
         final OrderFactory factory = new OrderFactory(state);
         final OrderAcceptance acceptance = new OrderAcceptance(state, orderEvents, specialEvents);
         final MassCancellation cancellation = new MassCancellation(state, execution);
+        final BackEndEvents backEndEvents = new BackEndEvents(state, framer, origin);
+        final BackEndBlocks blocks = new BackEndBlocks(state, accounts, backEndEvents, cancellation);
 
         final RecordStateHashHandler stateHash = new RecordStateHashHandler(state, snapshotWriter, admin);
         market = new MarketStatus(state, markets, new CallAuction(markets, state, execution.entrants()), execution);
@@ -211,7 +219,11 @@ public final class CommandRouter {
         add(new NewOrderListDecoder(), 7, GATEWAY, new NewOrderListHandler(state, factory, acceptance, execution));
         add(new ReplaceOrderDecoder(), 9, GATEWAY, new ReplaceOrderHandler(state, factory, acceptance, execution));
         add(new MassCancelDecoder(), 2, GATEWAY | OPERATOR, massCancel);
-        add(new KillSwitchDecoder(), 2, GATEWAY | OPERATOR, new KillSwitchHandler(state, accounts, cancellation));
+        add(
+                new KillSwitchDecoder(),
+                2,
+                GATEWAY | OPERATOR,
+                new KillSwitchHandler(state, accounts, cancellation, blocks));
         add(new OpenSenderDecoder(), EncodingVersions.GROUPS, GATEWAY, new OpenSenderHandler(state));
         add(new SetConnectionDecoder(), 2, GATEWAY, new SetConnectionHandler(state, connectionWatch));
         add(new SetDeadManTimerDecoder(), 2, GATEWAY, deadManTimer);
@@ -226,7 +238,7 @@ public final class CommandRouter {
                 new SetSpendingLimitHandler(state, new SpendingEvents(state, framer, origin));
         add(new SetApiKeyDecoder(), 1, OPERATOR | ACCOUNTS, new SetApiKeyHandler(state, accounts, limits));
         add(new SetSpendingLimitDecoder(), 7, OPERATOR | ACCOUNTS, limits);
-        add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts, cancellation));
+        add(new SetAccountDecoder(), 1, OPERATOR, new SetAccountHandler(state, accounts, cancellation, blocks));
         add(
                 new CloseAccountDecoder(),
                 EncodingVersions.LIFECYCLES,
@@ -249,6 +261,11 @@ public final class CommandRouter {
                 new CancelWithdrawalHandler(state, withdrawals));
         add(new EndWithdrawalDecoder(), 3, OPERATOR | ADAPTER, new EndWithdrawalHandler(state, withdrawals));
         add(new SetWithdrawalRulesDecoder(), 3, OPERATOR, new SetWithdrawalRulesHandler(state, withdrawals));
+
+        final BackEndHandlers backEnd = new BackEndHandlers(state, accounts, backEndEvents, blocks);
+        add(new OpenBackEndAccountDecoder(), EncodingVersions.SAFEGUARDS, ADAPTER | OPERATOR, backEnd::openAccount);
+        add(new SetBackEndKeyDecoder(), EncodingVersions.SAFEGUARDS, ADAPTER, backEnd::setKey);
+        add(new SetBackEndBlockDecoder(), EncodingVersions.SAFEGUARDS, ADAPTER | OPERATOR, backEnd::setBlock);
 
         add(new CreateAssetDecoder(), 1, OPERATOR, new CreateAssetHandler(state, admin));
         add(new SetAssetDecoder(), EncodingVersions.LIFECYCLES, OPERATOR, new SetAssetHandler(state, admin));
@@ -282,7 +299,11 @@ public final class CommandRouter {
         add(new RaiseIdsDecoder(), 4, OPERATOR, new RaiseIdsHandler(state, stateHash));
 
         add(new ReportJournalSpaceDecoder(), 3, NODE, new ReportJournalSpaceHandler(state, retention));
-        add(new AcknowledgeJournalDecoder(), 3, ADAPTER, new AcknowledgeJournalHandler(state, framer, retention));
+        add(
+                new AcknowledgeJournalDecoder(),
+                3,
+                OPERATOR | ADAPTER,
+                new AcknowledgeJournalHandler(state, framer, retention));
         add(new SetConsumerDecoder(), 3, OPERATOR, new SetConsumerHandler(state, retention));
         add(new SetRetentionDecoder(), 3, OPERATOR, new SetRetentionHandler(state, retention));
     }
@@ -339,6 +360,9 @@ public final class CommandRouter {
         }
         if (role == Role.OPERATOR && command.templateId() == CancelOrderDecoder.TEMPLATE_ID) {
             return state.allowsOperatorCancels();
+        }
+        if (role == Role.OPERATOR && command.templateId() == AcknowledgeJournalDecoder.TEMPLATE_ID) {
+            return state.allowsOperatorAcknowledgements();
         }
         return mayBeSentBy(command.templateId(), role)
                 && (role != Role.ACCOUNTS || masterOf(command) >= ReservedAccounts.FIRST_PERSON);

@@ -11,6 +11,9 @@ import io.unidatum.exchange.protocol.ProtocolLimits;
  * decreases, and does not advance while there are no consumers.
  */
 public final class JournalRetention {
+    /** Even a healthy consumer lacks the newest events, so without a margin it would always count as behind. */
+    private static final long MIN_HELD_AGE_NS = 60 * 1_000_000_000L;
+
     private final JournalConsumer[] consumers = new JournalConsumer[EngineLimits.MAX_JOURNAL_CONSUMERS];
     private final JournalCheckpoints checkpoints = new JournalCheckpoints();
     private int size;
@@ -129,6 +132,16 @@ public final class JournalRetention {
         if (checkpoints.isDue(now, marginNs)) {
             checkpoints.add(now, sequence, position);
         }
+    }
+
+    /** Returns how many bytes are older than the margin, and are kept only because a consumer lacks them. */
+    public long heldBytes(final long now) {
+        final int index = checkpoints.newestUpTo(now - Math.max(marginNs, MIN_HELD_AGE_NS));
+        long held = 0;
+        for (int i = 0; i < size && index >= 0; i++) {
+            held = Math.max(held, checkpoints.position(index) - consumers[i].position());
+        }
+        return held;
     }
 
     /** Advances the floor as far as the acknowledgements and the margin allow. */

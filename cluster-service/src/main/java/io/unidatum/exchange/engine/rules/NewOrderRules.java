@@ -28,15 +28,21 @@ public final class NewOrderRules {
                 | (state.keepsEveryStop() ? OrderFlag.SHRINKS : 0);
     }
 
-    /** Whether every enum field and flag has a known value. */
-    public static boolean areEnumsKnown(final NewOrderDecoder order, final ExchangeState state) {
-        return order.side() != Side.SBE_UNKNOWN
-                && order.side() != Side.NULL_VAL
-                && order.orderType() != OrderType.SBE_UNKNOWN
+    /** Whether the side and the self-trade prevention have known values. */
+    public static boolean areCodesKnown(final NewOrderDecoder order, final ExchangeState state) {
+        // Decoding the side would take a branch that the processor mispredicts for every second order.
+        final int side = order.sideRaw();
+        return side >= Side.BUY.value()
+                && side <= Side.SELL.value()
+                && SelfTrades.isKnown(order.selfTradePreventionRaw(), state);
+    }
+
+    /** Whether the type, the time in force and all flags have known values. A plain order passes. */
+    public static boolean isKindKnown(final NewOrderDecoder order, final ExchangeState state) {
+        return order.orderType() != OrderType.SBE_UNKNOWN
                 && order.orderType() != OrderType.NULL_VAL
                 && order.timeInForce() != TimeInForce.SBE_UNKNOWN
                 && order.timeInForce() != TimeInForce.NULL_VAL
-                && SelfTrades.isKnown(order.selfTradePreventionRaw(), state)
                 && (order.flags().getRaw() & ~knownFlags(state)) == 0;
     }
 
@@ -68,20 +74,19 @@ public final class NewOrderRules {
                 order.quoteAmount() != 0);
     }
 
-    /** Checks the price, stop price, trailing distance, display quantity and expiry, in this order. */
-    public static RejectReason checkPrices(final NewOrderDecoder order, final Instrument instrument, final long now) {
-        final OrderType type = order.orderType();
-        RejectReason reason = RejectReason.NONE;
-        if (OrderTypes.hasLimitPrice(type)) {
-            reason = OrderRules.checkPrice(instrument, order.price());
-        } else if (order.price() != 0) {
-            reason = RejectReason.INVALID_PRICE;
+    /** Checks the limit price, which only some types of order have. */
+    public static RejectReason checkPrice(final NewOrderDecoder order, final Instrument instrument) {
+        if (OrderTypes.hasLimitPrice(order.orderType())) {
+            return OrderRules.checkPrice(instrument, order.price());
         }
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
+        return order.price() == 0 ? RejectReason.NONE : RejectReason.INVALID_PRICE;
+    }
+
+    /** Checks the stop price, trailing distance, display quantity and expiry, in this order. A plain order passes. */
+    public static RejectReason checkRareTerms(
+            final NewOrderDecoder order, final Instrument instrument, final long now) {
         return OrderTermRules.check(
-                type,
+                order.orderType(),
                 order.timeInForce(),
                 order.quantity(),
                 order.stopPrice(),

@@ -74,6 +74,7 @@ final class AccountCapture implements SnapshotCapture.Scan {
         key.set(state.accounts.id(account), 0);
         accounts.account(account, state.deadManTimers.deadline(account));
         protections.connections(account);
+        accounts.backEnd(account);
         if (state.deadManTimers.coversFirm(account)) {
             accounts.firmTimer(account);
         }

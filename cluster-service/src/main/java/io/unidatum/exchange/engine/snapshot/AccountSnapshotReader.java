@@ -7,12 +7,15 @@ import io.unidatum.exchange.engine.base.EngineLimits;
 import io.unidatum.exchange.engine.base.FixedText;
 import io.unidatum.exchange.engine.rules.RiskRules;
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.accounts.BackEndAccount;
 import io.unidatum.exchange.engine.state.accounts.RiskLimits;
 import io.unidatum.exchange.engine.state.assets.Asset;
 import io.unidatum.exchange.engine.state.funds.Withdrawal;
 import io.unidatum.exchange.engine.state.requests.Outcome;
 import io.unidatum.exchange.engine.state.requests.RequestWheel;
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.BackEndAccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.FirmTimerStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.RequestStateDecoder;
@@ -84,6 +87,12 @@ final class AccountSnapshotReader {
         if (account.deadManDeadline() != 0) {
             state.deadManTimers.start(restored, account.deadManTimeout(), false, account.deadManDeadline());
         }
+    }
+
+    void readBackEnd(final BackEndAccountStateDecoder backEnd) {
+        final int account = state.accounts.get(backEnd.account());
+        check(account != NO_ACCOUNT, "an account of the back end is unknown");
+        state.details.backEnd(account, new BackEndAccount(backEnd.blockId(), backEnd.onlyBlock() == BooleanType.TRUE));
     }
 
     void readFirmTimer(final FirmTimerStateDecoder timer) {

@@ -1,11 +1,14 @@
 package io.unidatum.exchange.engine.snapshot;
 
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.engine.state.accounts.BackEndAccount;
 import io.unidatum.exchange.engine.state.accounts.RiskLimits;
 import io.unidatum.exchange.engine.state.assets.Asset;
 import io.unidatum.exchange.engine.state.assets.AssetRegistry;
 import io.unidatum.exchange.engine.state.trading.Deadlines;
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.sbe.snapshot.AccountStateEncoder;
+import io.unidatum.exchange.sbe.snapshot.BackEndAccountStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateEncoder;
 import io.unidatum.exchange.sbe.snapshot.FirmTimerStateEncoder;
 
@@ -67,6 +70,19 @@ final class AccountSnapshotWriter {
                 .available(state.accounts.available(account, asset))
                 .held(state.accounts.held(account, asset));
         output.emit(BalanceStateEncoder.BLOCK_LENGTH);
+    }
+
+    /** Writes nothing unless a firm's back end has opened the account. */
+    void backEnd(final int account) {
+        final BackEndAccount backEnd = state.details.backEnd(account);
+        if (backEnd != null) {
+            new BackEndAccountStateEncoder()
+                    .wrapAndApplyHeader(output.buffer(), 0, output.header())
+                    .account(state.accounts.id(account))
+                    .blockId(backEnd.blockId())
+                    .onlyBlock(backEnd.isOnlyBlock() ? BooleanType.TRUE : BooleanType.FALSE);
+            output.emit(BackEndAccountStateEncoder.BLOCK_LENGTH);
+        }
     }
 
     void firmTimer(final int account) {

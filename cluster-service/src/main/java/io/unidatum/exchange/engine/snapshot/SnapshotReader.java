@@ -11,6 +11,7 @@ import io.unidatum.exchange.sbe.common.MessageHeaderDecoder;
 import io.unidatum.exchange.sbe.snapshot.AccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ApiKeyStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.AssetStateDecoder;
+import io.unidatum.exchange.sbe.snapshot.BackEndAccountStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.BalanceStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.CapacityStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.ChargedOrderStateDecoder;
@@ -129,6 +130,7 @@ public final class SnapshotReader {
         add(new SenderStateDecoder(), senders::read);
         add(new SenderOutcomeStateDecoder(), senders::read);
         add(new PurgeStateDecoder(), each -> PurgeSnapshot.read(each, state));
+        add(new BackEndAccountStateDecoder(), accounts::readBackEnd);
         add(new SnapshotEndDecoder(), this::readEnd);
     }
 

@@ -106,6 +106,7 @@ public final class SnapshotWriter {
         Arrays.stream(allAccounts).filter(state.deadManTimers::coversFirm).forEach(accounts::firmTimer);
         new SenderSnapshot(state).write(output);
         PurgeSnapshot.write(output, state);
+        Arrays.stream(allAccounts).forEach(accounts::backEnd);
         return output;
     }
 

@@ -436,6 +436,11 @@ public abstract class VersionGates {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;
     }
 
+    /** Whether an operator may acknowledge the journal, on behalf of a consumer outside the exchange. */
+    public final boolean allowsOperatorAcknowledgements() {
+        return encodingVersion >= EncodingVersions.SAFEGUARDS;
+    }
+
     /** Whether a command that changes settings may omit some, which then keep their values. */
     public final boolean keepsOmittedSettings() {
         return encodingVersion >= EncodingVersions.SAFEGUARDS;

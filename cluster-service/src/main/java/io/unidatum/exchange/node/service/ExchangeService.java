@@ -472,6 +472,7 @@ public final class ExchangeService implements BackgroundSnapshotService {
         return new RetentionFacts(
                 retention.floorSequence(),
                 retention.floorPosition(),
+                retention.heldBytes(machine.time()),
                 retention.isOrderEntrySuspended(),
                 machine.encodingVersion() >= SPACE_REPORTS_VERSION,
                 retention.isScarce(cluster.memberId()));

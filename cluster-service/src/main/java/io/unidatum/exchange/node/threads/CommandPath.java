@@ -25,6 +25,9 @@ final class CommandPath {
     /** After their work, the service and the archive look once more for what no signal has announced meanwhile. */
     private static final long IN_FLIGHT_MS = TimeUnit.NANOSECONDS.toMillis(IN_FLIGHT_NS);
 
+    /** Polling pays only for a lone command. Beside more traffic, it would take CPU time from the other commands. */
+    private static final int LONE_ENTRY_BYTES = 256;
+
     private final DriverLoop loop;
     private final WakingIdle logIdle;
     private final WakingIdle serviceIdle;
@@ -52,7 +55,8 @@ final class CommandPath {
         serviceIdle = loop.group()
                 .newMember(waker -> false)
                 .sparingDriverIf(() -> isNoticePending && loop.trySend(isSteady))
-                .withTimersUpTo(IN_FLIGHT_MS);
+                .withTimersUpTo(IN_FLIGHT_MS)
+                .polling();
         archiveIdle = loop.group().newMember(this::wakesArchive).withTimersUpTo(IN_FLIGHT_MS);
     }
 
@@ -87,14 +91,22 @@ final class CommandPath {
      */
     void onConsensusCycle(final long published, final long committed) {
         if (published != publishedPosition) {
-            publishedPosition = published;
             appendedNs = System.nanoTime();
+            if (published - committed <= LONE_ENTRY_BYTES) {
+                loop.group().beginPolling(appendedNs);
+            } else {
+                loop.group().endPolling(appendedNs);
+            }
+            publishedPosition = published;
             hasPublished.set(true);
         }
         watchNotice();
         if (committed != commitPosition) {
             commitPosition = committed;
             serviceIdle.wake();
+            if (committed >= published) {
+                loop.group().endPolling(System.nanoTime());
+            }
         }
     }
 

@@ -62,6 +62,7 @@ class AuditTest {
         add(1001, c -> c.cancelWithdrawal(1));
         add(1001, c -> c.endWithdrawal(1, WithdrawalState.FAILED, 0, 0, "why"));
         add(0, c -> c.setConsumer("other", true, "why"));
+        add(0, c -> c.acknowledge("ledger", 1, 32));
         add(0, c -> c.setRetention(EngineFixture.SECOND, 1));
         add(0, c -> c.setCapacity(Capacity.INITIAL));
         add(1001, c -> c.setAccountLimits(0, 1, 2, 3));
@@ -78,6 +79,8 @@ class AuditTest {
         add(0, c -> c.setAsset(1, "DeCoin", 1, 8));
         add(ReservedAccounts.FEES, c -> c.moveFunds(1001, EngineFixture.USD, 1, 99));
         add(1002, Commands::closeAccount);
+        add(ReservedAccounts.FIRST_OF_BACK_END + 1, c -> c.openBackEndAccount("bob"));
+        add(ReservedAccounts.FIRST_OF_BACK_END, c -> c.setBackEndBlock(0));
     }
 
     @Test
@@ -114,6 +117,7 @@ class AuditTest {
         final EngineFixture exchange = SampleCommands.exchange();
         accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.LAST)));
         accept(exchange.operate(1001, c -> c.setApiKey(5, 1, true)));
+        accept(exchange.adapt(ReservedAccounts.FIRST_OF_BACK_END, c -> c.openBackEndAccount("alice")));
         return exchange;
     }
 

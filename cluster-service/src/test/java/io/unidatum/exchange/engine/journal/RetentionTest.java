@@ -21,6 +21,8 @@ import io.unidatum.exchange.sbe.order.SetConsumerEncoder;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests journal retention, and the behaviour when nodes are short of disk space. */
 class RetentionTest {
@@ -52,6 +54,15 @@ class RetentionTest {
         accept(exchange.operate(c -> c.setConsumer("ledger", false, "gone")));
         assertFloor(5, 320);
         assertThat(adapt(c -> c.acknowledge("ledger", 6, 400)).reason()).isEqualTo(RejectReason.UNKNOWN_CONSUMER);
+    }
+
+    @Test
+    void shouldLetAnOperatorAcknowledgeOnceTheVersionIsEnabled() {
+        rejected(RejectReason.NOT_AUTHORISED, c -> c.acknowledge("ledger", 5, 320));
+
+        accept(exchange.operate(c -> c.setEncodingVersion(EncodingVersions.SAFEGUARDS)));
+        accept(exchange.operate(c -> c.acknowledge("ledger", 5, 320)));
+        assertFloor(5, 320);
     }
 
     @Test
@@ -116,6 +127,26 @@ class RetentionTest {
         exchange.now += 2 * EngineFixture.SECOND;
         acknowledge("ledger", exchange.machine.lastSequence(), exchange.machine.journalPosition());
         assertFloor(first, position);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 60", "3600, 3600"})
+    void shouldCountWhatAConsumerHoldsBeyondTheMarginOrAMinute(final long marginS, final long patienceS) {
+        accept(exchange.operate(c -> c.setRetention(marginS * EngineFixture.SECOND, 2)));
+        accept(exchange.operate(c -> c.setConsumer("firm", true, "")));
+        acknowledge("firm", 3, 200);
+        final long sequence = exchange.machine.lastSequence();
+        final long position = exchange.machine.journalPosition();
+        final JournalRetention retention = exchange.machine.retention();
+        final long due = retention.checkpoints().time(0) + patienceS * EngineFixture.SECOND;
+        acknowledge("ledger", sequence, position);
+
+        assertThat(retention.heldBytes(due - 1)).isZero();
+        assertThat(retention.heldBytes(due))
+                .isPositive()
+                .isEqualTo(retention.checkpoints().position(0) - 200);
+        acknowledge("firm", sequence, position);
+        assertThat(retention.heldBytes(due)).isZero();
     }
 
     @Test

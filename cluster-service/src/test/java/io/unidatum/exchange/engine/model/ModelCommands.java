@@ -225,6 +225,9 @@ final class ModelCommands {
         if (role == Role.OPERATOR && command.templateId == CancelOrderDecoder.TEMPLATE_ID) {
             return true;
         }
+        if (role == Role.OPERATOR && command.templateId == AcknowledgeJournalDecoder.TEMPLATE_ID) {
+            return exchange.state.encodingVersion >= 14;
+        }
         return role != null && kinds.get(command.templateId).roles.contains(role);
     }
 

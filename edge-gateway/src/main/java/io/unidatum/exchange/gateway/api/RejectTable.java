@@ -29,7 +29,7 @@ public final class RejectTable {
                         422,
                         reason,
                         "this combination is not supported: see the table of types and times in force in "
-                                + "/docs/matching#orders");
+                                + "/docs/orders#order-types");
             case EXPIRED_COMMAND ->
                 retry(503, reason, "the request reached the cluster too late and had no effect: send it again");
             case PASSED_OVER ->

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The other processes that a gateway reads from or watches, except for the cluster. Not thread safe. */
 public final class Neighbours {
-    /** The host:port of each md-publisher instance. The gateway subscribes to all of them. */
+    /** The host:port of each md-publisher. The gateway subscribes to all; without any, it has no tickers. */
     public List<String> feeds = List.of("127.0.0.1:" + FeedLayout.DEFAULT_PORT);
 
     /** The address at which the md-publisher reaches this machine. */
@@ -37,7 +37,6 @@ public final class Neighbours {
     public Duration healthInterval = Duration.ofSeconds(1);
 
     public void conclude() {
-        Checks.check(!feeds.isEmpty(), "feeds: none is given");
         feeds.forEach(feed -> Checks.endpoint("feeds", feed));
         marketDataStatusUrls.forEach(url -> Checks.url("marketDataStatusUrls", url));
         ledgerStatusUrls.forEach(url -> Checks.url("ledgerStatusUrls", url));

@@ -4,12 +4,14 @@ import io.unidatum.exchange.runtime.settings.Checks;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -33,6 +35,8 @@ public record TlsFiles(String certFile, String keyFile) {
         secure(options);
         // On an event loop, a burst of handshakes would stall the clients that are already connected.
         options.setSslEngineOptions(new JdkSSLEngineOptions().setUseWorkerThread(true));
+        // Vert.x refuses a version that this list lacks, and proxies and health checks send HTTP/1.0.
+        options.setAlpnVersions(List.of(HttpVersion.HTTP_2, HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_0));
         final HttpServer server = vertx.createHttpServer(options.setUseAlpn(true));
         new CertificateRenewal(vertx, this, options.getSslOptions(), server::updateSSLOptions).schedule();
         return server;

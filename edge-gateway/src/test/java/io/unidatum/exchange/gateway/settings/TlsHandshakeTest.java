@@ -82,6 +82,22 @@ class TlsHandshakeTest {
     }
 
     @Test
+    void shouldServeAProxyThatSpeaksHttp10() throws Exception {
+        final int port = files.httpServer(vertx, new HttpServerOptions())
+                .requestHandler(request -> request.response().setStatusCode(204).end())
+                .listen(0, HOST)
+                .await()
+                .actualPort();
+
+        try (Socket proxy = connect(port)) {
+            proxy.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(proxy.getInputStream())
+                    .asString(StandardCharsets.US_ASCII)
+                    .startsWith("HTTP/1.0 204");
+        }
+    }
+
+    @Test
     void shouldAcceptATcpSessionDuringABurst() throws Exception {
         final int port = files.netServer(vertx, new NetServerOptions())
                 .connectHandler(socket -> socket.handler(request -> socket.write(RESPONSE)))

@@ -99,6 +99,11 @@ record OwnAddresses(Map<String, Integer> wallets, Map<String, Long> deposits) {
             addLookahead(accounts, ReservedAccounts.FIRST_SUB_ACCOUNT, Integer.MAX_VALUE, lookahead);
         }
         addLookahead(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_SUB_ACCOUNT - 1, lookahead);
+        if (!accounts.subSet(ReservedAccounts.FIRST_OF_BACK_END, ReservedAccounts.FIRST_PERSON)
+                .isEmpty()) {
+            // A back end's numbers are scattered above the operators' own, whose end they would hide.
+            addLookahead(accounts, ReservedAccounts.FIRST_CUSTOMER, ReservedAccounts.FIRST_OF_BACK_END - 1, lookahead);
+        }
         return accounts;
     }
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.ledger.events;
 import io.unidatum.exchange.ledger.rows.AuditDetails;
 import io.unidatum.exchange.ledger.rows.ReferenceRows;
 import io.unidatum.exchange.ledger.rows.StartPoint;
+import io.unidatum.exchange.protocol.Actors;
 import io.unidatum.exchange.protocol.Capacity;
 import io.unidatum.exchange.protocol.Hash256;
 import io.unidatum.exchange.protocol.Resource;
@@ -166,6 +167,9 @@ final class AdminTranslator extends Translator {
                 .number("maxOpenOrders", event.maxOpenOrders())
                 .number("maxOrdersPerSecond", event.maxOrdersPerSecond())
                 .text("reason", event.reason());
+        if (event.origin().actor() == Actors.BACK_END) {
+            details.flag("byBackEnd", true);
+        }
         batch.audit(sequence, time, event.account(), event.origin(), details);
     }
 

@@ -45,6 +45,7 @@ public final class EventTranslator {
                 risk,
                 firms,
                 new AdminTranslator(instruments, dec),
+                new BackEndTranslator(),
                 new BalanceTranslator(dec),
                 new FundsTranslator(dec),
                 new ListingTranslator(),

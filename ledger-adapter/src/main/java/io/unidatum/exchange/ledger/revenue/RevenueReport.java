@@ -1,5 +1,6 @@
 package io.unidatum.exchange.ledger.revenue;
 
+import io.unidatum.exchange.runtime.SpreadsheetText;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -8,7 +9,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * The daily sums of a period, oldest first. A day without trades and withdrawals has no rows.
@@ -22,9 +22,6 @@ public record RevenueReport(List<String> columns, List<List<String>> rows, List<
 
     /** This is enough for a year of 500 markets. */
     private static final int MAX_ROWS = 200_000;
-
-    /** Names that a spreadsheet would not keep as text, such as {@code =A1} or {@code 1E5}. */
-    private static final Pattern FORMULA_OR_NUMBER = Pattern.compile("(?s)[-=+@\\t\\r\\n].*|\\d+([E/]\\d+)?");
 
     private static final String GAPS = """
             SELECT (from_time AT TIME ZONE 'UTC')::date, (to_time AT TIME ZONE 'UTC')::date FROM revenue_gaps
@@ -102,8 +99,7 @@ public record RevenueReport(List<String> columns, List<List<String>> rows, List<
     }
 
     private static String textCell(final String name) {
-        final String guarded = FORMULA_OR_NUMBER.matcher(name).matches() ? "'" + name : name;
-        return '"' + guarded.replace("\"", "\"\"") + '"';
+        return '"' + SpreadsheetText.name(name).replace("\"", "\"\"") + '"';
     }
 
     private static List<String> cells(final ResultSet row, final int count) throws SQLException {

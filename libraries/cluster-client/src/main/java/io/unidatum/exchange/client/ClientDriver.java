@@ -122,6 +122,15 @@ public final class ClientDriver implements AutoCloseable {
         return loop != null;
     }
 
+    /** Lets the driver's thread poll for the response to a lone command, or ends that. */
+    void pollForResponse(final boolean isExpected, final long nowNs) {
+        if (loop != null && isExpected) {
+            loop.group().beginPolling(nowNs);
+        } else if (loop != null) {
+            loop.group().endPolling(nowNs);
+        }
+    }
+
     /** Signals new work to the agents started by {@link #run}. */
     void wake() {
         if (loop != null) {

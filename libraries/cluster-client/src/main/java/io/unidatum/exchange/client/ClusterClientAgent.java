@@ -295,8 +295,15 @@ final class ClusterClientAgent implements Agent, EgressListener {
         final int taken = submissions.take(toDispatcher, SendPacer.FULL_GROUP);
         if (taken > 0) {
             pacer.onReleased(taken, nowNs);
+            pollForResponse(dispatcher.size() == 1, nowNs);
         }
         return taken;
+    }
+
+    private void pollForResponse(final boolean isExpected, final long nowNs) {
+        if (ctx.driver != null) {
+            ctx.driver.pollForResponse(isExpected, nowNs);
+        }
     }
 
     private void onGroupOutcome(final long nowNs) {
@@ -393,6 +400,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     private void onNewTerm(final long termId, final int leaderId) {
         leadershipTermId = termId;
         leaderMemberId = leaderId;
+        ctx.leaderListener.onLeader(termId, leaderId);
         dispatcher.onNewTerm();
         newTermNs = System.nanoTime();
         hasTermResponse = false;
@@ -402,6 +410,7 @@ final class ClusterClientAgent implements Agent, EgressListener {
     }
 
     private void recordResponse(final long nowNs) {
+        pollForResponse(false, nowNs);
         lastResponseNs = nowNs;
         hasResponse = true;
         nextQueryNs = nowNs + QUERY_NS;

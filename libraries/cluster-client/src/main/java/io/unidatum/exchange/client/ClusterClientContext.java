@@ -65,6 +65,8 @@ public final class ClusterClientContext {
     /** Time to wait for a response before resending a command. Doubles on each resend, up to eight times this value. */
     public long resendIntervalNs = TimeUnit.SECONDS.toNanos(1);
 
+    public LeaderListener leaderListener = (leadershipTermId, leaderMemberId) -> {};
+
     void conclude() {
         if (aeronDirectoryName == null && driver != null) {
             aeronDirectoryName = driver.aeronDirectoryName();

@@ -7,6 +7,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.security.AuthenticationException;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -19,6 +20,12 @@ import org.slf4j.LoggerFactory;
 final class ClusterSession implements CommandTransport, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSession.class);
     private static final String INGRESS_CHANNEL = "aeron:udp?alias=cluster-ingress|term-length=512k|mtu=";
+    private static final String EGRESS_CHANNEL = "aeron:udp?alias=cluster-egress|endpoint=";
+    private static final int MIN_EGRESS_TERM_LENGTH = 1024 * 1024;
+
+    /** The room that one command's outcome takes if it is sent alone, with the headers of its frame and session. */
+    private static final int MAX_RESPONSE_LENGTH = 256;
+
     private static final long MIN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long MAX_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -184,6 +191,15 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
         return connecting.step() - step;
     }
 
+    /**
+     * The leader can write half a term ahead of the client, and drops further responses. A whole window must fit, or a
+     * pause of this process would stall the commands until they are resent.
+     */
+    private int egressTermLength() {
+        final int length = BitUtil.findNextPositivePowerOfTwo(2 * ctx.windowSize * MAX_RESPONSE_LENGTH);
+        return Math.max(MIN_EGRESS_TERM_LENGTH, length);
+    }
+
     private AeronCluster.Context context() {
         final AeronCluster.Context context = new AeronCluster.Context();
         if (ctx.driver != null) {
@@ -194,7 +210,7 @@ final class ClusterSession implements CommandTransport, AutoCloseable {
                 .clientName(ctx.threadName)
                 .ingressChannel(INGRESS_CHANNEL + MemberEndpoints.mtuLength(ctx.members))
                 .ingressEndpoints(ingressEndpoints)
-                .egressChannel("aeron:udp?alias=cluster-egress|endpoint=" + ctx.egressHost + ":0")
+                .egressChannel(EGRESS_CHANNEL + ctx.egressHost + ":0|term-length=" + egressTermLength())
                 .messageTimeoutNs(ctx.connectTimeoutNs)
                 .newLeaderTimeoutNs(ctx.newLeaderTimeoutNs)
                 .credentialsSupplier(new SessionCredentials(ctx.key))

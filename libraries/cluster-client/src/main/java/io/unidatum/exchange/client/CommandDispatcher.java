@@ -90,7 +90,7 @@ final class CommandDispatcher {
         int work = senderRequest.send(transport, nowNs);
         // The resend of an unnumbered command could take effect after a later group, so those commands finish first.
         if (state == State.NUMBERED && unnumberedCommands == 0) {
-            work += numbered.send(transport, nowNs);
+            work += sendGroups(transport, nowNs);
         }
         return work + unnumbered.send(transport, nowNs);
     }
@@ -154,6 +154,17 @@ final class CommandDispatcher {
             numbered.failSent();
             openSender();
         }
+    }
+
+    /** Groups that leave in one duty cycle share a flush in each node. */
+    private int sendGroups(final CommandTransport transport, final long nowNs) {
+        int total = 0;
+        int count;
+        do {
+            count = numbered.send(transport, nowNs);
+            total += count;
+        } while (count > 0 && total < SendPacer.FULL_GROUP);
+        return total;
     }
 
     private void onRefused(final long epoch, final long firstNumber, final RejectReason reason) {

@@ -26,10 +26,12 @@ final class PendingCommand {
 
     private static final long MAX_PROLONGED_LIFE_NS = TimeUnit.SECONDS.toNanos(8);
 
-    /** Initial buffer size, which fits most commands. A larger command grows the buffer permanently. */
-    private static final int INITIAL_CAPACITY = 256;
+    /** The slot's place in its {@link SlotRing}. */
+    final int index;
 
-    final UnsafeBuffer buffer = new UnsafeBuffer(new byte[INITIAL_CAPACITY]);
+    /** A part of the ring's bytes, until a command is too large for it. */
+    final UnsafeBuffer buffer;
+
     int length;
     int templateId;
     CommandIdentity identity;
@@ -83,6 +85,11 @@ final class PendingCommand {
     boolean wasSent;
     long nextSendNs;
     long resendDelayNs;
+
+    PendingCommand(final int index, final UnsafeBuffer buffer) {
+        this.index = index;
+        this.buffer = buffer;
+    }
 
     void fill(
             final DirectBuffer command,

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SendPacer {
     /** A group of this size is sent at once, so that the round-trip time does not limit throughput. */
-    static final int FULL_GROUP = 256;
+    static final int FULL_GROUP = 512;
 
     /** The smallest group that leaves before the commands in flight are answered. */
     static final int HALF_GROUP = FULL_GROUP / 2;

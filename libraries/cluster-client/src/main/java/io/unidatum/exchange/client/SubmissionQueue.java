@@ -1,21 +1,18 @@
 package io.unidatum.exchange.client;
 
-import java.util.Queue;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Passes commands from any thread to the client's thread. A fixed pool of slots cycles from the free queue through the
- * submitted queue and the window, which bounds the number of in-flight commands. Lock-free; does not allocate after
- * construction.
+ * Passes commands from any thread to the client's thread. Each takes a slot of a {@link SlotRing} until it completes,
+ * which bounds the number of in-flight commands. Lock-free; does not allocate after construction.
  */
 final class SubmissionQueue {
     private static final int MAX_SNAPSHOT_REQUESTS = 16;
 
     private final int capacity;
-    private final ManyToManyConcurrentArrayQueue<PendingCommand> free;
+    private final SlotRing slots;
     private final ManyToOneConcurrentArrayQueue<PendingCommand> submitted;
     private final ManyToOneConcurrentArrayQueue<SnapshotRequest> snapshotRequests =
             new ManyToOneConcurrentArrayQueue<>(MAX_SNAPSHOT_REQUESTS);
@@ -23,11 +20,8 @@ final class SubmissionQueue {
 
     SubmissionQueue(final int capacity) {
         this.capacity = capacity;
-        this.free = new ManyToManyConcurrentArrayQueue<>(capacity);
+        this.slots = new SlotRing(capacity);
         this.submitted = new ManyToOneConcurrentArrayQueue<>(capacity);
-        for (int i = 0; i < capacity; i++) {
-            free.offer(new PendingCommand());
-        }
     }
 
     /** Submits one command; returns false if no slot is free. */
@@ -40,17 +34,17 @@ final class SubmissionQueue {
         if (isClosed) {
             return false;
         }
-        final PendingCommand slot = free.poll();
+        final PendingCommand slot = slots.claim(1);
         if (slot == null) {
             return false;
         }
         try {
             slot.fill(command, offset, length, deadlineNs, listener);
         } catch (final RuntimeException ex) {
-            enqueue(free, slot);
+            slots.release(slot);
             throw ex;
         }
-        enqueue(submitted, slot);
+        enqueue(slot);
         return true;
     }
 
@@ -60,7 +54,7 @@ final class SubmissionQueue {
         if (isClosed) {
             return false;
         }
-        final PendingCommand head = pollChain(listeners.length);
+        final PendingCommand head = slots.claim(listeners.length);
         if (head == null) {
             return false;
         }
@@ -76,7 +70,7 @@ final class SubmissionQueue {
             releaseChain(head);
             throw ex;
         }
-        enqueue(submitted, head);
+        enqueue(head);
         return true;
     }
 
@@ -90,11 +84,11 @@ final class SubmissionQueue {
 
     /** Number of commands that have been submitted and not yet completed. */
     int pending() {
-        return isClosed ? 0 : Math.max(0, capacity - free.size());
+        return isClosed ? 0 : capacity - slots.free();
     }
 
     int free() {
-        return free.size();
+        return slots.free();
     }
 
     /** Drains submissions and returns their number. A batch is passed as the head of its chain. */
@@ -107,9 +101,9 @@ final class SubmissionQueue {
     }
 
     void release(final PendingCommand slot) {
-        // Slots are not recycled after close, so a racing submitter finds none free.
+        // Closing counts the slots in use, so that number must not fall by those that it has already counted.
         if (!isClosed) {
-            enqueue(free, slot);
+            slots.release(slot);
         }
     }
 
@@ -121,36 +115,19 @@ final class SubmissionQueue {
      */
     void closeAndTakeAll(final int taken, final Consumer<PendingCommand> consumer) {
         isClosed = true;
+        slots.close();
         int accounted = taken;
-        while (accounted < capacity) {
-            if (free.poll() != null) {
+        while (accounted < slots.usedSinceClose()) {
+            final PendingCommand head = submitted.poll();
+            if (head == null) {
+                Thread.onSpinWait();
+                continue;
+            }
+            for (PendingCommand slot = head; slot != null; slot = slot.nextInBatch) {
                 accounted++;
-            } else {
-                final PendingCommand head = submitted.poll();
-                if (head == null) {
-                    Thread.onSpinWait();
-                    continue;
-                }
-                for (PendingCommand slot = head; slot != null; slot = slot.nextInBatch) {
-                    accounted++;
-                }
-                consumer.accept(head);
             }
+            consumer.accept(head);
         }
-    }
-
-    private PendingCommand pollChain(final int count) {
-        PendingCommand head = null;
-        for (int i = 0; i < count; i++) {
-            final PendingCommand slot = free.poll();
-            if (slot == null) {
-                releaseChain(head);
-                return null;
-            }
-            slot.nextInBatch = head;
-            head = slot;
-        }
-        return head;
     }
 
     private void releaseChain(final PendingCommand head) {
@@ -158,14 +135,14 @@ final class SubmissionQueue {
         while (slot != null) {
             final PendingCommand next = slot.nextInBatch;
             slot.nextInBatch = null;
-            enqueue(free, slot);
+            slots.release(slot);
             slot = next;
         }
     }
 
-    private static <T> void enqueue(final Queue<T> queue, final T element) {
-        // Each queue can hold every slot, so an offer can fail only transiently.
-        while (!queue.offer(element)) {
+    private void enqueue(final PendingCommand head) {
+        // The queue can hold every slot, so an offer can fail only transiently.
+        while (!submitted.offer(head)) {
             Thread.onSpinWait();
         }
     }

@@ -175,7 +175,7 @@ class CommandBatchTest {
     void shouldTakeACommandAsLargeAsAMassQuote() {
         final UnsafeBuffer large = new UnsafeBuffer(new byte[ClusterClient.MAX_COMMAND_LENGTH]);
         large.setMemory(0, large.capacity(), (byte) 7);
-        final PendingCommand place = new PendingCommand();
+        final PendingCommand place = new SlotRing(1).claim(1);
         place.fill(large, 0, large.capacity(), TIMEOUT_NS, new FutureOutcome());
         assertThat(place.length).isEqualTo(large.capacity());
         assertThat(place.buffer.getByte(large.capacity() - 1)).isEqualTo((byte) 7);

@@ -278,7 +278,7 @@ class CommandWindowTest {
                 .header()
                 .requestIdHigh(5)
                 .requestIdLow(id);
-        final PendingCommand command = new PendingCommand();
+        final PendingCommand command = new SlotRing(1).claim(1);
         command.fill(
                 buffer,
                 0,

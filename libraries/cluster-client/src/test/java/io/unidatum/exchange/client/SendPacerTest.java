@@ -40,7 +40,7 @@ class SendPacerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 128", "512, 128", "800, 200", "1024, 256", "4000, 256"})
+    @CsvSource({"3, 256", "1024, 256", "1600, 400", "2048, 512", "4000, 512"})
     void shouldSendAGroupAtOnceIfItIsLargeBesideTheCommandsInFlight(final int inFlight, final int group) {
         pacer.onReleased(3, 0);
 

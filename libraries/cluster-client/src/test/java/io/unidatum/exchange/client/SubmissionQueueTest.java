@@ -31,6 +31,23 @@ class SubmissionQueueTest {
     }
 
     @Test
+    void shouldPassOverASlowCommandWithoutTouchingIt() {
+        command.putLong(0, -1);
+        queue.submit(command, 0, 100, 0, new FutureOutcome());
+        final List<PendingCommand> slow = new ArrayList<>();
+        queue.take(slow::add, 1);
+
+        for (int i = 0; i < 3 * CAPACITY; i++) {
+            command.putLong(0, i);
+            assertThat(queue.submit(command, 0, 100, 0, new FutureOutcome())).isTrue();
+            queue.take(queue::release, 1);
+        }
+
+        assertThat(slow.get(0).buffer.getLong(0)).isEqualTo(-1);
+        assertThat(queue.pending()).isOne();
+    }
+
+    @Test
     void shouldLoseNoPlaceToACommandThatCannotBeCopied() {
         for (int i = 0; i < 2 * CAPACITY; i++) {
             try {

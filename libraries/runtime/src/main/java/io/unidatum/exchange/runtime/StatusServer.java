@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -120,9 +121,14 @@ public final class StatusServer implements AutoCloseable {
      * @param handler that responds to and closes each exchange.
      */
     public StatusServer handle(final String path, final HttpHandler handler) {
+        return handle(path, handler, endpoints);
+    }
+
+    /** Registers a raw HTTP handler with a pool of its own, so that its slow requests hold up no other path. */
+    public StatusServer handle(final String path, final HttpHandler handler, final Executor pool) {
         server.createContext(path, exchange -> {
             try {
-                endpoints.execute(() -> {
+                pool.execute(() -> {
                     try (exchange) {
                         handler.handle(exchange);
                     } catch (final IOException ex) {

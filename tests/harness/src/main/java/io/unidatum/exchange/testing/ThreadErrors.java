@@ -63,7 +63,7 @@ public final class ThreadErrors implements BeforeAllCallback, TestInstancePreCon
 
     private static void open(final ExtensionContext context) {
         final AutoCloseable endOfRun = ThreadOwner.RUN::throwErrors;
-        context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(ThreadOwner.RUN, key -> endOfRun);
+        context.getRoot().getStore(NAMESPACE).computeIfAbsent(ThreadOwner.RUN, key -> endOfRun);
 
         final ExtensionContext.Store store = context.getStore(NAMESPACE);
         if (store.get(context.getUniqueId()) == null) {

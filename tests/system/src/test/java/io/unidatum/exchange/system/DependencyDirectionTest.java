@@ -34,6 +34,7 @@ class DependencyDirectionTest {
         ROOT + "custody..",
         ROOT + "decoin..",
         ROOT + "audit..",
+        ROOT + "backend..",
         ROOT + "accounts..",
         ROOT + "devnet.."
     };
@@ -141,8 +142,11 @@ class DependencyDirectionTest {
     static final ArchRule MARKET_DATA_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("marketdata");
 
     @ArchTest
-    static final ArchRule LEDGER_IS_THE_DEPENDENCY_OF_ITS_COMPANIONS_AND_LAUNCHER_ALONE =
-            nobodyButLauncherUses("ledger", ROOT + "custody..", ROOT + "decoin..", ROOT + "audit..");
+    static final ArchRule LEDGER_IS_THE_DEPENDENCY_OF_ITS_COMPANIONS_AND_LAUNCHER_ALONE = nobodyButLauncherUses(
+            "ledger", ROOT + "custody..", ROOT + "decoin..", ROOT + "audit..", ROOT + "backend..");
+
+    @ArchTest
+    static final ArchRule BACK_END_IS_NOBODYS_DEPENDENCY_BUT_THE_LAUNCHERS = nobodyButLauncherUses("backend");
 
     @ArchTest
     static final ArchRule CUSTODY_IS_THE_DEPENDENCY_OF_DECOIN_AUDIT_AND_LAUNCHER_ALONE =

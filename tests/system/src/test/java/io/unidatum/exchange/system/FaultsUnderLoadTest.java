@@ -64,7 +64,7 @@ class FaultsUnderLoadTest {
                     new Kill(exchange, "leader", List.of(exchange.cluster().leader(TIMEOUT))), SHORTLY);
             session.withCustody();
 
-            assertThat(session.judge().violations()).isEmpty();
+            assertThat(session.judge().problems()).isEmpty();
         }
     }
 
@@ -80,7 +80,7 @@ class FaultsUnderLoadTest {
             // Check funds before custody, because the chain is ahead of the records while a withdrawal is being paid.
             new FundsJudge(exchange, TIMEOUT).judge(funds, session.verdict());
             session.withCustody();
-            assertThat(session.judge().violations()).isEmpty();
+            assertThat(session.judge().problems()).isEmpty();
             assertThat(session.load().acknowledgements().total())
                     .as(session.load().counts().toString())
                     .isGreaterThan(MIN_ORDERS);

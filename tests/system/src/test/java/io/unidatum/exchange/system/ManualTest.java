@@ -192,7 +192,9 @@ class ManualTest {
                 if (command.getCommandSpec().findOption(word.replaceFirst("=.*", "")) == null) {
                     return "no option " + word;
                 }
-            } else if (!command.getSubcommands().isEmpty() && word.matches("[a-z-]+")) {
+            } else if (!command.getSubcommands().isEmpty()
+                    && command.getCommandSpec().positionalParameters().isEmpty()
+                    && word.matches("[a-z-]+")) {
                 return "no command " + word;
             }
         }

@@ -186,6 +186,8 @@ class PairedBackupsTest {
 
         assertThat(Path.of(backup + ".postgres")).doesNotExist();
         assertThat(Path.of(backup + ".rehearsed")).doesNotExist();
+        // Another test lists the shared folder's unencrypted files, and expects only those of pgBackRest's pairs.
+        Files.delete(Path.of(backup + ".postgres.sha256"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.unidatum.exchange.drills.load.FundsRequests;
 import io.unidatum.exchange.driver.RestDriver;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.fixtures.postgres.Checkpoints;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.Ed25519Key;
 import io.unidatum.exchange.testing.Needs;
@@ -26,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Does one of everything after a backup, restores it twice, and compares with the chains and a bank's statement. */
 @Slow
+@RunsAlone
 @Needs({Tool.PGBACKREST, Tool.POSTGRESQL, Tool.ANVIL})
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RestoreOfEverythingTest {
@@ -58,6 +61,8 @@ class RestoreOfEverythingTest {
     private static final long FRAUDSTER = 1005;
     private static final long DEPOSITOR = 1007;
     private static final long DEBTOR = 1008;
+    private static final long SELLER = 1010;
+    private static final long BUYER = 1011;
     private static final long LEAVER = 1200;
 
     /** The operator's changes after the backup, apart from those of funds. */
@@ -117,8 +122,10 @@ class RestoreOfEverythingTest {
             CustodianClient.enable(exchange);
             running.start();
             setUp();
+            tradeAndCheckCheckpoints();
             running.run(0, "backups", "--once", "--backup-postgres=dump");
             moveMoney();
+            tradeAndCheckCheckpoints();
             revokeAndChangeSettings();
 
             restoreWithTheAdapterFirst();
@@ -127,6 +134,7 @@ class RestoreOfEverythingTest {
             assertRecovered();
             repeatTheReportedChanges();
             resume();
+            tradeAndCheckCheckpoints();
         }
     }
 
@@ -261,6 +269,7 @@ class RestoreOfEverythingTest {
         assertThat(admin("checks")).contains("paused").doesNotContain("accepted");
         assertThat(admin("withdrawals")).contains("do not pay these assets");
         await().atMost(TIMEOUT).until(this::depositorsBalances, balances::equals);
+        checkCheckpoints();
     }
 
     private void repeatTheReportedChanges() throws Exception {
@@ -311,6 +320,23 @@ class RestoreOfEverythingTest {
         assertThat(exchange.run(0, "reconcile")).contains("CLEAN");
     }
 
+    private void tradeAndCheckCheckpoints() throws SQLException {
+        place(SELLER, "BTC/USD", "sell", "0.001", "50000");
+        awaitRows("FROM trades WHERE taker_order_id = " + place(BUYER, "BTC/USD", "buy", "0.001", "50000"));
+        checkCheckpoints();
+    }
+
+    /** Adds a checkpoint at every event, because the adapter would hardly pick one of so few. */
+    private void checkCheckpoints() throws SQLException {
+        final long lastEvent = ledger.number("SELECT max(sequence) FROM ledger_entries");
+        try (Connection connection = exchange.database()) {
+            Checkpoints.add(connection, 1);
+            assertThat(Checkpoints.wrong(connection)).isEmpty();
+        }
+        assertThat(ledger.number("SELECT max(sequence) FROM balance_checkpoints"))
+                .isBetween(lastEvent, ledger.number("SELECT max(sequence) FROM ledger_entries"));
+    }
+
     private Map<String, String> depositorsBalances() throws SQLException {
         return ledger.pairs("SELECT asset_id, available FROM balances WHERE account_id = " + DEPOSITOR);
     }
@@ -336,13 +362,18 @@ class RestoreOfEverythingTest {
     }
 
     private String sell() {
+        return place(ANN, "DEC/USD", "sell", "1", "100");
+    }
+
+    private String place(
+            final long account, final String symbol, final String side, final String quantity, final String price) {
         final ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.put("symbol", "DEC/USD")
-                .put("side", "sell")
+        body.put("symbol", symbol)
+                .put("side", side)
                 .put("type", "limit")
-                .put("quantity", "1")
-                .put("price", "100");
-        final RestResponse response = exchange.trader(ANN)
+                .put("quantity", quantity)
+                .put("price", price);
+        final RestResponse response = exchange.trader(account)
                 .post("/api/v1/orders", body, UUID.randomUUID().toString());
         assertThat(response.isOk()).as(response.error()).isTrue();
         return response.text("order_id");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
+import io.unidatum.exchange.testing.TestCertificate;
 import io.unidatum.exchange.testing.Tool;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -55,6 +56,9 @@ class SdksTest {
         ENVIRONMENT.put("EXCHANGE_KEY", found("X-API-Key: *(\\d+)", key));
         ENVIRONMENT.put("EXCHANGE_SECRET_FILE", secret.toString());
         ENVIRONMENT.put("OTHER_ACCOUNT", "1021");
+        final TestCertificate certificate = TestCertificate.create(folder);
+        ENVIRONMENT.put("TEST_CERTIFICATE", certificate.certFile().toString());
+        ENVIRONMENT.put("TEST_CERTIFICATE_KEY", certificate.keyFile().toString());
         ENVIRONMENT.put("PYTHONDONTWRITEBYTECODE", "1");
         Files.createSymbolicLink(folder.resolve("node_modules"), BUILT.resolve("node_modules"));
     }
@@ -111,6 +115,17 @@ class SdksTest {
                 .isEqualTo("cancelled\n");
         assertThat(run(ENVIRONMENT, "sh", "-ec", command + example("bash")).successfully())
                 .contains("\"asks\"", "\"status\": \"new\"", "\"cancelled_orders\": 1");
+    }
+
+    @Test
+    void shouldRoundAsTheManualShows() throws Exception {
+        final String python = example("python(?=\nfrom unidatum import Client, round)");
+        final String typescript = example("typescript(?=\nimport \\{ Client, round)");
+
+        assertThat(run(ENVIRONMENT, PYTHON, "-c", python).successfully()).isEqualTo(found("# (.+\n)", python));
+        assertThat(run(ENVIRONMENT, "node", "--input-type=module", "-e", typescript)
+                        .successfully())
+                .isEqualTo(found("// (.+\n)", typescript));
     }
 
     @Test

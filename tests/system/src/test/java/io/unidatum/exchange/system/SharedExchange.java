@@ -78,7 +78,7 @@ final class SharedExchange implements ParameterResolver {
         return Stream.concat(Stream.of("admin"), Stream.of(words)).toArray(String[]::new);
     }
 
-    private static SettingSource settings(final RunningExchange exchange, final String... arguments) {
+    static SettingSource settings(final RunningExchange exchange, final String... arguments) {
         final Map<String, String> settings =
                 Map.of("DATA_DIR", exchange.dataFolder().toString());
         return RunningSettings.add(SettingSource.load(settings, arguments));
@@ -100,7 +100,7 @@ final class SharedExchange implements ParameterResolver {
     public Object resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.create(SharedExchange.class))
-                .getOrComputeIfAbsent(Whole.class, key -> new Whole(), Whole.class)
+                .computeIfAbsent(Whole.class, key -> new Whole(), Whole.class)
                 .exchange;
     }
 }

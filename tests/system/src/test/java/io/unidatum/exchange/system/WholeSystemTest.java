@@ -14,12 +14,12 @@ import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.ChainJudge;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
 import io.unidatum.exchange.driver.stream.FollowedBook;
 import io.unidatum.exchange.driver.stream.WsConnection;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import io.unidatum.exchange.testing.Needs;
 import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.Tool;
@@ -157,7 +157,7 @@ class WholeSystemTest {
                 .until(() -> load.onChain().size() == 2);
         final Verdict verdict = new Verdict();
         new ChainJudge(exchange, node, SOON).judge(load, sequence, verdict);
-        assertThat(verdict.violations()).isEmpty();
+        assertThat(verdict.problems()).isEmpty();
     }
 
     /** Uses a market whose quote asset is DEC, so that the rebate is paid in DEC. */

@@ -9,10 +9,12 @@ import io.unidatum.exchange.drills.alarm.AlertObservation;
 import io.unidatum.exchange.drills.alarm.PrometheusServer;
 import io.unidatum.exchange.drills.exchange.Ports;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
 import io.unidatum.exchange.driver.FreePorts;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ final class AlarmsDrill {
         return run.play((targets, folder, console) -> watch(groups, factor, targets, folder, console));
     }
 
-    private static boolean watch(
+    private static DrillOutcome watch(
             final List<List<AlarmCase>> groups,
             final int factor,
             final DrillTargets targets,
@@ -127,7 +129,7 @@ final class AlarmsDrill {
                 "accounts", host + ports.accounts());
     }
 
-    private static boolean watch(
+    private static DrillOutcome watch(
             final List<List<AlarmCase>> groups,
             final AlarmWatch watch,
             final AlarmTestExchange target,
@@ -153,7 +155,7 @@ final class AlarmsDrill {
                         + " alerts were caused. Each fired, and ended with its runbook.");
     }
 
-    /** Returns the cases whose prerequisites are available, and notes the others in the verdict. */
+    /** Returns the cases whose prerequisites are available, and records the others as unknown. */
     private static List<AlarmCase> possibleCases(
             final List<AlarmCase> group, final AlarmTestExchange target, final Verdict verdict) {
         final List<AlarmCase> possible = new ArrayList<>();
@@ -161,7 +163,7 @@ final class AlarmsDrill {
             if (one.needs().stream().allMatch(target::has)) {
                 possible.add(one);
             } else {
-                verdict.note(String.join(", ", one.alarms()) + " not caused: it needs " + one.needs());
+                verdict.unknown(String.join(", ", one.alarms()), "not caused: it needs " + one.needs());
             }
         }
         return possible;

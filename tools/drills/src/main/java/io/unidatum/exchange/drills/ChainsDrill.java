@@ -13,10 +13,12 @@ import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.judge.ChainJudge;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
 import io.unidatum.exchange.drills.load.NonStandardDeposits;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -104,7 +106,8 @@ final class ChainsDrill implements AutoCloseable {
         };
     }
 
-    private boolean run(final int payments, final List<Integer> faultKinds, final int errorPercent) throws Exception {
+    private DrillOutcome run(final int payments, final List<Integer> faultKinds, final int errorPercent)
+            throws Exception {
         final NonStandardDeposits awkward = prepare();
         final long sequence = database.sequence();
         final ChainLoad load = new ChainLoad(exchange, node, payments);
@@ -139,6 +142,7 @@ final class ChainsDrill implements AutoCloseable {
         verdict.check("a token is not credited while it is paused", paused == 0, paused + " deposits were credited");
         unpause(awkward);
         new ChainJudge(exchange, node, SETTLED).judge(load, awkward, sequence, verdict);
+        verdict.counted();
         // An exchange that has failed may never come to rest, and the wait for that would hide the verdict.
         if (verdict.isClean()) {
             judgeCreditDelays(verdict);

@@ -2,6 +2,8 @@ package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.drills.mishap.Mishaps;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +68,14 @@ final class ChainsParts {
             });
         }
         if (!only.equals(MISHAPS)) {
-            exit |= withStandby(name, launcher).play(ChainsDrill.withRandomFaults(payments, errorPercent));
+            final int last = withStandby(name, launcher).play(ChainsDrill.withRandomFaults(payments, errorPercent));
+            exit = outcome(exit).and(outcome(last)).exitCode();
         }
         return exit;
+    }
+
+    private static DrillOutcome outcome(final int exitCode) {
+        return PartResult.Status.ofExitCode(exitCode).outcome();
     }
 
     private static DrillRun withStandby(final String name, final Path launcher) {

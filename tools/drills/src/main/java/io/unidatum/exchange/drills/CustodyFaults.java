@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.fault.Kill;
 import io.unidatum.exchange.drills.fault.Pause;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

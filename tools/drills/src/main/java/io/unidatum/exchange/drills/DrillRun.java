@@ -2,20 +2,25 @@ package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.load.LoadSettings;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** One run of a drill: starts a dedicated exchange, runs the scenario against it and cleans up. */
 final class DrillRun {
-    /** A drill's actions on a running exchange. Returns true if all checks passed. */
+    /** A drill's actions on a running exchange. Returns the outcome of its checks. */
     @FunctionalInterface
     interface Play {
-        boolean run(DrillTargets targets, Path folder, DrillConsole console) throws Exception;
+        DrillOutcome run(DrillTargets targets, Path folder, DrillConsole console) throws Exception;
     }
 
     /** A drill's actions under the standard load, whose history is verified afterwards. */
@@ -26,8 +31,6 @@ final class DrillRun {
 
     /** The exit code of a drill whose prerequisites are missing. */
     static final int SKIPPED = 77;
-
-    private static final int FAILED = 1;
 
     private final String name;
     private final Map<String, String> settings = new HashMap<>();
@@ -81,14 +84,14 @@ final class DrillRun {
             final SignalCleanup cleanup = new SignalCleanup(injectors, this::endExchange, folder);
             try {
                 settings.putAll(used.connect());
-                return play(play, seed, folder.path(), console) ? 0 : FAILED;
+                return play(play, seed, folder.path(), console).exitCode();
             } finally {
                 cleanup.cancel();
             }
         }
     }
 
-    private boolean play(final Play play, final long seed, final Path folder, final DrillConsole console)
+    private DrillOutcome play(final Play play, final long seed, final Path folder, final DrillConsole console)
             throws Exception {
         try (RunningExchange exchange = new RunningExchange(
                 launcher == null ? DrillSettings.launcher() : launcher, folder.resolve("data"), settings)) {
@@ -100,6 +103,9 @@ final class DrillRun {
             onStarted.accept(exchange);
             console.line("the exchange runs: REST port " + exchange.ports().rest(0) + ", SEED=" + seed);
             return play.run(injectors.targets(exchange, seed), folder, console);
+        } catch (final IOException | UncheckedIOException | SQLException | IllegalStateException ex) {
+            LoggerFactory.getLogger(DrillRun.class).error("the drill was aborted", ex);
+            return Summary.printUnjudged(name, ex, console);
         }
     }
 
@@ -146,7 +152,7 @@ final class DrillRun {
             body.run(session, targets);
             session.reach(DrillSettings.operations(session.rate()));
         } catch (final IllegalStateException ex) {
-            session.verdict().check("the exchange is healthy again after each fault", List.of(ex.getMessage()));
+            session.abort(ex.getMessage());
         }
     }
 }

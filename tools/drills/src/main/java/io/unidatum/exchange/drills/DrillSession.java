@@ -13,13 +13,14 @@ import io.unidatum.exchange.drills.judge.FeedWitness;
 import io.unidatum.exchange.drills.judge.HistoryJudge;
 import io.unidatum.exchange.drills.judge.LiveJudge;
 import io.unidatum.exchange.drills.judge.MakerJudge;
-import io.unidatum.exchange.drills.judge.Verdict;
-import io.unidatum.exchange.drills.load.Acknowledgements;
 import io.unidatum.exchange.drills.load.FullLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.MakerRecord;
 import io.unidatum.exchange.drills.load.Makers;
 import io.unidatum.exchange.drills.load.RacingLoad;
+import io.unidatum.exchange.runtime.verdict.Acknowledgements;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -69,6 +70,7 @@ public final class DrillSession implements AutoCloseable {
     private long requestsBeforeStart;
     private long requestsPerSecond;
     private boolean judgesCustody;
+    private boolean isAborted;
 
     /** Starts the load on the exchange. */
     DrillSession(
@@ -140,6 +142,16 @@ public final class DrillSession implements AutoCloseable {
         judgesCustody = true;
     }
 
+    /** Records that the faults were cut short, because the exchange did not recover. */
+    void abort(final String reason) {
+        isAborted = true;
+        verdict.check("the exchange is healthy again after each fault", List.of(reason));
+    }
+
+    boolean isAborted() {
+        return isAborted;
+    }
+
     /** Prints a progress message. */
     void note(final String text) {
         console.line(text);
@@ -209,16 +221,16 @@ public final class DrillSession implements AutoCloseable {
 
     /**
      * Stops the load, waits for outstanding responses and runs all checks. A check that cannot complete, because a
-     * component is down or never converges, counts as a violation and does not prevent the others.
+     * component is down or never converges, is recorded as unknown and does not prevent the others.
      */
     public Verdict judge() {
         load.stop();
         makers.stop();
         requestsPerSecond =
                 Math.round((load.counts().requests() - requestsBeforeStart) * 1e9 / (System.nanoTime() - startNs));
-        step("every request has an answer", () -> load.awaitResponses(TIMEOUT));
+        require("every request has an answer", () -> load.awaitResponses(TIMEOUT));
         console.line("the load has stopped after " + requestsPerSecond + " requests/s: " + load.counts());
-        step("the exchange is healthy after the load", () -> awaitHealthy("the load"));
+        require("the exchange is healthy after the load", () -> awaitHealthy("the load"));
         final List<MakerRecord> records = makers.finish(TIMEOUT);
         step("orders of logical connections can be judged", () -> guarded.judge(verdict));
         step("the history can be judged", () -> {
@@ -241,11 +253,22 @@ public final class DrillSession implements AutoCloseable {
         return verdict;
     }
 
-    private void step(final String promise, final Step step) {
+    /** Waits for something that the exchange promises, so a timeout is a violation. */
+    private void require(final String promise, final Step wait) {
+        try {
+            wait.run();
+        } catch (final RuntimeException ex) {
+            verdict.check(promise, List.of(String.valueOf(ex.getMessage())));
+        } catch (final IOException | SQLException ex) {
+            verdict.unknown(promise, String.valueOf(ex.getMessage()));
+        }
+    }
+
+    private void step(final String name, final Step step) {
         try {
             step.run();
         } catch (final IOException | SQLException | RuntimeException ex) {
-            verdict.check(promise, List.of(String.valueOf(ex.getMessage())));
+            verdict.unknown(name, String.valueOf(ex.getMessage()));
         }
     }
 

@@ -15,6 +15,7 @@ import io.unidatum.exchange.drills.fault.Stop;
 import io.unidatum.exchange.drills.fault.Wipe;
 import io.unidatum.exchange.runtime.task.Task;
 import io.unidatum.exchange.runtime.task.TaskCatalogue;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,7 +139,7 @@ public final class FaultDrills implements TaskCatalogue {
         drills.add(drill(
                 "all",
                 "all drills but consensus, years, nemesis, false-elections and release, one after the other",
-                name -> runAll(all),
+                name -> AllDrills.run(all, new DrillConsole(name)).exitCode(),
                 List.of("the settings of each drill apply")));
         drills.add(drill(
                 "false-elections",
@@ -171,28 +172,6 @@ public final class FaultDrills implements TaskCatalogue {
                         "FROM      another build to test: a commit, or a distribution's folder",
                         SEED,
                         FOLDER));
-    }
-
-    private static int runAll(final List<Task> drills) {
-        final List<String> results = new ArrayList<>();
-        int failed = 0;
-        for (final Task drill : drills) {
-            int exit;
-            try {
-                exit = drill.program().run(List.of());
-            } catch (final Exception ex) {
-                System.out.println("drill " + drill.name() + " could not be completed: " + ex);
-                exit = 1;
-            }
-            failed += exit == 0 || exit == DrillRun.SKIPPED ? 0 : 1;
-            results.add(
-                    (exit == 0 ? "ok       " : exit == DrillRun.SKIPPED ? "skipped  " : "FAILED   ") + drill.name());
-        }
-        System.out.println();
-        results.forEach(System.out::println);
-        System.out.println("FIGURE drill.all.drills " + drills.size() + " drills");
-        System.out.println("FIGURE drill.all.failed " + failed + " drills");
-        return failed == 0 ? 0 : 1;
     }
 
     private static List<FaultDrill> ofNodes() {

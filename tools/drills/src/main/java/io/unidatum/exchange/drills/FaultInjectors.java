@@ -7,6 +7,7 @@ import io.unidatum.exchange.drills.fault.SlowDisks;
 import io.unidatum.exchange.drills.fault.SmallDisk;
 import io.unidatum.exchange.drills.fault.SteppedClocks;
 import io.unidatum.exchange.drills.fault.VolatileDisk;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;

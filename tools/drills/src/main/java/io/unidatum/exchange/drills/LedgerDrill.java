@@ -59,6 +59,10 @@ final class LedgerDrill {
             new FundsJudge(exchange, HEALED).judge(funds, session.verdict());
             session.figure("deposits", funds.deposits().size(), "deposits");
             session.figure("withdrawals", funds.withdrawals().size(), "withdrawals");
+        } catch (final IllegalStateException ex) {
+            session.verdict().unknown("every deposit and withdrawal counts once", ex.getMessage());
+            session.verdict().uncounted();
+            throw ex;
         }
     }
 

@@ -4,16 +4,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.drills.judge.ReconciliationJudge;
 import io.unidatum.exchange.drills.mishap.MishapRun;
 import io.unidatum.exchange.drills.mishap.Mishaps;
 import io.unidatum.exchange.drills.mishap.Reconciliations;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -52,7 +56,7 @@ final class MishapsDrill implements AutoCloseable {
     }
 
     /** Runs the named mishaps, and returns true if all checks passed. */
-    boolean run(final List<String> names, final int errorPercent)
+    DrillOutcome run(final List<String> names, final int errorPercent)
             throws IOException, InterruptedException, SQLException {
         runs = mishaps.start(exchange, names);
         install();
@@ -116,11 +120,14 @@ final class MishapsDrill implements AutoCloseable {
         verdict.check("the adapters and the vault come back after each fault", wrong);
     }
 
-    private boolean judge() throws IOException, InterruptedException, SQLException {
+    private DrillOutcome judge() throws IOException, InterruptedException, SQLException {
         final long beganNs = System.nanoTime();
         // After a timeout, each mishap's own check says what is missing.
-        awaitSettled().forEach(console::line);
-        final long settledS = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs);
+        final List<String> unsettled = awaitSettled();
+        unsettled.forEach(console::line);
+        final OptionalLong settledS = unsettled.isEmpty()
+                ? OptionalLong.of(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNs))
+                : OptionalLong.empty();
         final List<String> unreconciled = new ArrayList<>(failure(this::awaitReconciliations));
         final List<String> failed = new ArrayList<>();
         for (final MishapRun run : runs) {
@@ -135,8 +142,8 @@ final class MishapsDrill implements AutoCloseable {
         unreconciled.addAll(failure(this::awaitReconciliations));
         miner.shutdown();
         miner.awaitTermination(SETTLED.toSeconds(), TimeUnit.SECONDS);
-        unreconciled.addAll(failure(() -> exchange.run(0, "reconcile")));
-        verdict.check("wallets = ledger + reserve - costs", unreconciled);
+        verdict.check("the periodic reconciliations continue", unreconciled);
+        new ReconciliationJudge(exchange).judge("wallets = ledger + reserve - costs", verdict);
         verdict.note(failed.isEmpty() ? "" : "to repeat those that failed: MISHAPS=" + String.join(",", failed));
         console.figure("mishaps", runs.size(), "mishaps");
         console.figure("mishaps_failed", failed.size(), "mishaps");

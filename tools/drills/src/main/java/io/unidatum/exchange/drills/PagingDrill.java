@@ -5,9 +5,11 @@ import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.judge.CandleWitness;
 import io.unidatum.exchange.drills.judge.TradeRecord;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.TradeGenerator;
 import io.unidatum.exchange.drills.load.TradePager;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -65,7 +67,7 @@ final class PagingDrill {
         }
     }
 
-    private static boolean judge(
+    private static DrillOutcome judge(
             final RunningExchange exchange,
             final CandleWitness witness,
             final TradePager pager,

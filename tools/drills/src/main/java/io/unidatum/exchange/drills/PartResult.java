@@ -1,5 +1,6 @@
 package io.unidatum.exchange.drills;
 
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,7 @@ import java.util.Locale;
  * @param output everything that the part printed.
  */
 record PartResult(String name, Status status, Duration time, String output) {
-    private static final String ROW = "%-16s %-9s %6s %5s %7s %7s %5s %8s %10s %9s";
+    private static final String ROW = "%-16s %-9s %6s %7s %7s %7s %7s %8s %10s %9s";
 
     static final String HEADER = ROW.formatted(
             "drill", "result", "time", "rate", "faults", "orders", "lost", "doubled", "median ms", "worst ms");
@@ -18,14 +19,27 @@ record PartResult(String name, Status status, Duration time, String output) {
     enum Status {
         PASSED,
         FAILED,
+        UNKNOWN,
         TIMED_OUT,
         NOT_RUN;
 
         static Status ofExitCode(final int code) {
+            if (code == DrillOutcome.UNKNOWN.exitCode()) {
+                return UNKNOWN;
+            }
             return switch (code) {
                 case 0 -> PASSED;
                 case DrillRun.SKIPPED -> NOT_RUN;
                 default -> FAILED;
+            };
+        }
+
+        /** A drill that did not run to its verdict has shown nothing. */
+        DrillOutcome outcome() {
+            return switch (this) {
+                case PASSED -> DrillOutcome.PASSED;
+                case FAILED -> DrillOutcome.FAILED;
+                case UNKNOWN, TIMED_OUT, NOT_RUN -> DrillOutcome.UNKNOWN;
             };
         }
 
@@ -52,14 +66,14 @@ record PartResult(String name, Status status, Duration time, String output) {
                 figure("service_back_worst_ms"));
     }
 
-    /** The first check that failed, or else the last line that is not part of a stack trace. */
+    /** The first check that failed or is unknown, or else the last line that is not part of a stack trace. */
     String reason() {
         final List<String> lines = output.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("\t"))
                 .map(String::strip)
                 .toList();
         return lines.stream()
-                .filter(line -> line.contains("FAILED"))
+                .filter(line -> line.contains(status == Status.UNKNOWN ? "UNKNOWN " : "FAILED"))
                 .findFirst()
                 .orElse(lines.isEmpty() ? "no output" : lines.get(lines.size() - 1));
     }
@@ -70,6 +84,6 @@ record PartResult(String name, Status status, Duration time, String output) {
                 .filter(line -> line.startsWith(prefix))
                 .map(line -> line.substring(prefix.length()).split(" ")[0])
                 .findFirst()
-                .orElse("-");
+                .orElse(status.outcome() == DrillOutcome.UNKNOWN ? "unknown" : "-");
     }
 }

@@ -1,5 +1,7 @@
 package io.unidatum.exchange.drills;
 
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,12 +36,12 @@ final class ReleaseDrill {
         final List<ReleasePart> chosen = select(all, System.getenv().getOrDefault("PARTS", ""));
         final DrillConsole console = new DrillConsole(name);
         // The folder is not closed, because the logs must outlive the run.
-        final boolean hasPassed = runParts(chosen, DrillSettings.launcher(), DrillFolder.create(name), console);
+        final DrillOutcome outcome = runParts(chosen, DrillSettings.launcher(), DrillFolder.create(name), console);
         if (chosen.size() < all.size()) {
             console.plain(
                     "PARTS selected " + chosen.size() + " of the " + all.size() + " drills that a release needs.");
         }
-        return hasPassed ? 0 : 1;
+        return outcome.exitCode();
     }
 
     static List<ReleasePart> parts(final String from) {
@@ -80,8 +82,8 @@ final class ReleaseDrill {
         return chosen.stream().distinct().toList();
     }
 
-    /** Runs every part, even after a failure, and returns whether all passed. */
-    static boolean runParts(
+    /** Runs every part, even after a failure, and returns the worst outcome. */
+    static DrillOutcome runParts(
             final List<ReleasePart> parts, final Path launcher, final DrillFolder folder, final DrillConsole console)
             throws InterruptedException {
         final List<PartResult> results = new ArrayList<>();
@@ -107,17 +109,14 @@ final class ReleaseDrill {
         }
     }
 
-    private static boolean report(final List<PartResult> results, final Path folder, final DrillConsole console) {
-        final List<PartResult> failed =
+    private static DrillOutcome report(final List<PartResult> results, final Path folder, final DrillConsole console) {
+        final List<PartResult> others =
                 results.stream().filter(result -> !result.hasPassed()).toList();
         console.plain("\n" + PartResult.HEADER);
         results.forEach(result -> console.plain(result.row()));
         console.plain("");
-        failed.forEach(result -> console.plain(result.name() + ": " + result.reason()));
+        others.forEach(result -> console.plain(result.name() + ": " + result.reason()));
         console.plain("logs and reports: " + folder);
-        console.figure("drills", results.size(), "drills");
-        console.figure("failed", failed.size(), "drills");
-        console.plain(failed.isEmpty() ? "Every drill in the table has passed." : "THE DRILL HAS FAILED.");
-        return failed.isEmpty();
+        return Summary.printParts(results.stream().map(PartResult::status).toList(), console);
     }
 }

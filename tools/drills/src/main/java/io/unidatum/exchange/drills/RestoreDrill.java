@@ -1,6 +1,8 @@
 package io.unidatum.exchange.drills;
 
 import io.unidatum.exchange.drills.load.LoadSettings;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -35,7 +37,7 @@ final class RestoreDrill {
                 });
     }
 
-    private static boolean play(
+    private static DrillOutcome play(
             final String name,
             final DrillTargets targets,
             final DrillBackups backups,

@@ -3,8 +3,10 @@ package io.unidatum.exchange.drills;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ImpatientTrader;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +78,7 @@ final class RetriesDrill {
         return kills;
     }
 
-    private static boolean judge(
+    private static DrillOutcome judge(
             final RunningExchange exchange,
             final Map<String, String> acknowledged,
             final long requests,

@@ -12,13 +12,15 @@ import io.unidatum.exchange.drills.judge.FundsJudge;
 import io.unidatum.exchange.drills.judge.JournalDump;
 import io.unidatum.exchange.drills.judge.LostTimeJudge;
 import io.unidatum.exchange.drills.judge.RecoveryJudge;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.FundsLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
 import io.unidatum.exchange.runtime.Unchecked;
 import io.unidatum.exchange.runtime.site.SiteLease;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +98,7 @@ final class SiteDrill implements AutoCloseable {
         site = Unchecked.get(() -> new SecondSite(exchange, DrillSettings.launcher()));
     }
 
-    private boolean play(final String name, final long seed, final Path folder) throws Exception {
+    private DrillOutcome play(final String name, final long seed, final Path folder) throws Exception {
         site.start();
         console.line("the second site follows");
         final long firstSequence = new LedgerQueries(first).sequence();

@@ -5,7 +5,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.fault.Both;
 import io.unidatum.exchange.drills.fault.Fault;
 import io.unidatum.exchange.drills.fault.SlowDisk;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

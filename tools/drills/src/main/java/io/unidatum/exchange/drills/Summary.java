@@ -1,39 +1,44 @@
 package io.unidatum.exchange.drills;
 
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.ReportPage;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 
-/** Reports the results of a drill under load as text, as machine-readable figures and as an HTML file. */
+/** Reports the results of a drill as text, as machine-readable figures and as an HTML file. */
 final class Summary {
-    private static final String PAGE = """
-            <!DOCTYPE html>
-            <html lang="en"><head><meta charset="utf-8"><title>Drill %1$s</title></head>
-            <body><h1>Drill %1$s: %2$s</h1><pre>%3$s</pre></body></html>
-            """;
-
     private Summary() {}
 
-    /** Prints the results, writes the report and returns true if there were no violations. */
-    static boolean print(final String name, final DrillSession session, final DrillConsole console) throws IOException {
+    /** Prints the results of a drill under load, and writes its report. */
+    static DrillOutcome print(final String name, final DrillSession session, final DrillConsole console)
+            throws IOException {
         final Verdict verdict = session.verdict();
         final List<Long> backMs =
                 session.rounds().stream().map(Round::serviceBackMs).sorted().toList();
+        // A fault without a recovery has no time, and the others' times would understate the worst.
+        final boolean isTimed = !backMs.isEmpty() && !session.isAborted();
+        final boolean hasFaults = !backMs.isEmpty() || session.isAborted();
+        final OptionalLong medianMs = isTimed ? OptionalLong.of(median(backMs)) : OptionalLong.empty();
+        final OptionalLong worstMs = isTimed ? OptionalLong.of(Collections.max(backMs)) : OptionalLong.empty();
         final long acknowledged = session.load().acknowledgements().total();
         console.plain("\n" + backMs.size() + " faults under " + session.requestsPerSecond() + " requests/s; "
-                + acknowledged + " orders acknowledged, " + verdict.lost() + " lost, " + verdict.doubled()
-                + " doubled"
-                + (backMs.isEmpty()
-                        ? ""
-                        : "; service back after " + median(backMs) + " ms at the median, " + worst(backMs)
-                                + " ms at worst"));
-        final boolean isClean = console.verdict(verdict, "Nothing was lost, nothing was doubled.");
+                + acknowledged + " orders acknowledged, " + DrillConsole.text(verdict.lost()) + " lost, "
+                + DrillConsole.text(verdict.doubled()) + " doubled"
+                + (hasFaults
+                        ? "; service back after " + DrillConsole.text(medianMs) + " ms at the median, "
+                                + DrillConsole.text(worstMs) + " ms at worst"
+                        : ""));
+        final DrillOutcome outcome = console.verdict(verdict, "Nothing was lost, nothing was doubled.");
         console.figure("drills", backMs.size(), "faults");
-        if (!backMs.isEmpty()) {
-            console.figure("service_back_median_ms", median(backMs), "ms");
-            console.figure("service_back_worst_ms", worst(backMs), "ms");
+        if (hasFaults) {
+            console.figure("service_back_median_ms", medianMs, "ms");
+            console.figure("service_back_worst_ms", worstMs, "ms");
         }
         session.figures().forEach(figure -> console.figure(figure.name(), figure.value(), figure.unit()));
         console.figure("rate", session.rate(), "requests/s");
@@ -45,25 +50,44 @@ final class Summary {
         console.figure("acknowledged", acknowledged, "orders");
         console.figure("lost", verdict.lost(), "facts");
         console.figure("doubled", verdict.doubled(), "facts");
-        final Path file = DrillSettings.reportFile(name);
-        Files.writeString(file, page(name, isClean, console.transcript()));
-        console.plain("report: " + file);
-        return isClean;
+        writeReport(name, outcome, console);
+        return outcome;
     }
 
-    static String page(final String name, final boolean isClean, final String text) {
-        return PAGE.formatted(
-                name,
-                isClean ? "nothing is wrong" : "FAILED",
-                text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+    /** Reports a drill that ended before its verdict. The report replaces that of an earlier run. */
+    static DrillOutcome printUnjudged(final String name, final Exception cause, final DrillConsole console)
+            throws IOException {
+        final Verdict verdict = new Verdict();
+        verdict.unknown("the drill has reached its verdict", cause.toString());
+        final DrillOutcome outcome = console.verdict(verdict, "");
+        console.figure("lost", verdict.lost(), "facts");
+        console.figure("doubled", verdict.doubled(), "facts");
+        writeReport(name, outcome, console);
+        return outcome;
+    }
+
+    /** Prints the figures and the conclusion of a series of drills, and returns the worst outcome. */
+    static DrillOutcome printParts(final List<PartResult.Status> statuses, final DrillConsole console) {
+        final List<DrillOutcome> outcomes =
+                statuses.stream().map(PartResult.Status::outcome).toList();
+        console.figure("drills", outcomes.size(), "drills");
+        console.figure("failed", Collections.frequency(outcomes, DrillOutcome.FAILED), "drills");
+        console.figure("unknown", Collections.frequency(outcomes, DrillOutcome.UNKNOWN), "drills");
+        final DrillOutcome worst = outcomes.stream().reduce(DrillOutcome.PASSED, DrillOutcome::and);
+        console.conclude(worst, "Every drill in the table has passed.");
+        return worst;
+    }
+
+    private static void writeReport(final String name, final DrillOutcome outcome, final DrillConsole console)
+            throws IOException {
+        final Path file = DrillSettings.reportFile(name);
+        final ReportPage page = new ReportPage(name, outcome).section("Log", console.transcript());
+        Files.writeString(file, page.html());
+        console.plain("report: " + file);
     }
 
     private static long median(final List<Long> sorted) {
         final int middle = sorted.size() / 2;
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
-    }
-
-    private static long worst(final List<Long> sorted) {
-        return sorted.get(sorted.size() - 1);
     }
 }

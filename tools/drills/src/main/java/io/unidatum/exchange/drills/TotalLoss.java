@@ -14,6 +14,7 @@ import io.unidatum.exchange.drills.load.FundsLoad;
 import io.unidatum.exchange.drills.load.LoadSettings;
 import io.unidatum.exchange.drills.load.RacingLoad;
 import io.unidatum.exchange.runtime.postgres.Sql;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.unidatum.exchange.drills;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ class ReleaseDrillTest {
                 case $2 in
                     good) echo "FIGURE drill.good.drills $DRILLS faults" ;;
                     bad) echo "FAILED  nothing is lost"; echo "FIGURE drill.bad.lost 60 facts"; exit 1 ;;
+                    unjudged) echo "UNKNOWN the history can be judged"; exit 3 ;;
                     skipped) echo "skipped: needs root"; exit 77 ;;
                     hanging) exec sleep 600 ;;
                 esac
@@ -37,7 +40,7 @@ class ReleaseDrillTest {
 
     @Test
     void shouldPassAndKeepOnlyTheLogOfAPartThatPasses() throws InterruptedException {
-        assertThat(run(part("good"))).isTrue();
+        assertThat(run(part("good"))).isEqualTo(DrillOutcome.PASSED);
 
         assertThat(console.transcript()).containsPattern("good +ok +[0-9:]+ +- +3 ");
         assertThat(folder.resolve("good.log")).isNotEmptyFile();
@@ -46,7 +49,7 @@ class ReleaseDrillTest {
 
     @Test
     void shouldContinueAfterAFailureAndKeepItsData() throws InterruptedException {
-        assertThat(run(part("bad"), part("good"))).isFalse();
+        assertThat(run(part("bad"), part("good"))).isEqualTo(DrillOutcome.FAILED);
 
         assertThat(console.transcript())
                 .containsPattern("bad +FAILED .* 60 .*\ngood +ok")
@@ -55,17 +58,26 @@ class ReleaseDrillTest {
     }
 
     @Test
-    void shouldFailIfTheMachineCannotRunAPart() throws InterruptedException {
-        assertThat(run(part("skipped"))).isFalse();
+    void shouldShowNoFigureOfAnUnjudgedPart() throws InterruptedException {
+        assertThat(run(part("unjudged"), part("good"))).isEqualTo(DrillOutcome.UNKNOWN);
+
+        assertThat(console.transcript())
+                .containsPattern("unjudged +UNKNOWN +[0-9:]+( +unknown){7}\n")
+                .contains("unjudged: UNKNOWN the history can be judged", "FIGURE drill.release.unknown 1 drills");
+    }
+
+    @Test
+    void shouldNotPassIfTheMachineCannotRunAPart() throws InterruptedException {
+        assertThat(run(part("skipped"))).isEqualTo(DrillOutcome.UNKNOWN);
 
         assertThat(console.transcript()).containsPattern("skipped +NOT RUN").contains("needs root");
     }
 
     @Test
-    void shouldFailIfAPartCannotBeStarted() throws IOException, InterruptedException {
+    void shouldNotPassIfAPartCannotBeStarted() throws IOException, InterruptedException {
         Files.delete(launcher);
 
-        assertThat(run(part("good"))).isFalse();
+        assertThat(run(part("good"))).isEqualTo(DrillOutcome.UNKNOWN);
         assertThat(console.transcript()).containsPattern("good +NOT RUN");
     }
 
@@ -74,7 +86,7 @@ class ReleaseDrillTest {
         final List<ProcessHandle> before = ProcessHandle.current().children().toList();
 
         assertThat(run(new ReleasePart("hanging", Duration.ofMillis(100), Map.of()), part("good")))
-                .isFalse();
+                .isEqualTo(DrillOutcome.UNKNOWN);
 
         assertThat(console.transcript()).containsPattern("hanging +TIMED OUT .*\ngood +ok");
         assertThat(ProcessHandle.current().children()).isSubsetOf(before);
@@ -96,7 +108,7 @@ class ReleaseDrillTest {
         return new ReleasePart(name, Duration.ofMinutes(1), Map.of("DRILLS", "3"));
     }
 
-    private boolean run(final ReleasePart... parts) throws InterruptedException {
+    private DrillOutcome run(final ReleasePart... parts) throws InterruptedException {
         return ReleaseDrill.runParts(List.of(parts), launcher, new DrillFolder(folder, true), console);
     }
 }

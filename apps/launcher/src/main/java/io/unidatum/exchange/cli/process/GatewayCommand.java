@@ -73,6 +73,9 @@ public final class GatewayCommand extends InstanceCommand implements ProcessComm
             connections.get().useServerDefaults(isGiven);
         }
         interfaces().checkInterfaces();
+        // Both throw if the settings disagree on whether the part exists.
+        gateway.publishers();
+        redis.isOn();
     }
 
     @Override
@@ -98,7 +101,7 @@ public final class GatewayCommand extends InstanceCommand implements ProcessComm
         neighbours.postgresUrl = postgres.jdbcUrl(data);
         neighbours.postgresUser = postgres.server.user;
         neighbours.postgresPassword = postgres.password(data);
-        neighbours.redis = redis.address(data);
+        neighbours.redis = redis.addressOrNull(data);
         ctx.brand = brand.get();
         ctx.brand.logoFile = ctx.brand.logoFile == null ? null : data.resolve(ctx.brand.logoFile);
         return ctx;

@@ -2,9 +2,11 @@ package io.unidatum.exchange.cli.process;
 
 import io.unidatum.exchange.audit.proof.Proofs;
 import io.unidatum.exchange.audit.reconciliation.Reconciliation;
+import io.unidatum.exchange.backend.BackEnd;
 import io.unidatum.exchange.cli.memory.HeapModel;
 import io.unidatum.exchange.cli.memory.HeapModels;
 import io.unidatum.exchange.cli.serving.Serving;
+import io.unidatum.exchange.cli.settings.ApiKeySettings;
 import io.unidatum.exchange.cli.settings.ArchiveSettings;
 import io.unidatum.exchange.cli.settings.CheckSettings;
 import io.unidatum.exchange.cli.settings.DecoinSettings;
@@ -66,6 +68,9 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
     private VaultSecretSettings vaultSecret;
 
     @Mixin
+    private ApiKeySettings apiKeys;
+
+    @Mixin
     private CheckSettings checks;
 
     @Mixin
@@ -119,6 +124,7 @@ public final class LedgerCommand extends InstanceCommand implements ProcessComma
         }
         final Custody wallets = new Custody(custody);
         ctx.companions.add(wallets);
+        ledger.backEnd(data, apiKeys).map(BackEnd::new).ifPresent(ctx.companions::add);
         ctx.companions.add(reconciliation(wallets, settlement));
         ledger.proof.custody = custody;
         ledger.proof.adapterKey = ctx.adapterKey;

@@ -34,7 +34,7 @@ public final class MarketDataCommand extends InstanceCommand implements ProcessC
     private MarketDataContext context(final Serving serving) {
         final MarketDataContext ctx = marketData.get();
         network.fill(ctx, cluster, data, instance.name("market-data"));
-        ctx.redis = redis.address(data);
+        ctx.redis = redis.addressOrNull(data);
         ctx.failureHandler = serving::failed;
         return ctx;
     }

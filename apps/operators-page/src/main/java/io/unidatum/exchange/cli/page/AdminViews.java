@@ -18,6 +18,7 @@ import io.unidatum.exchange.client.view.WithdrawalRulesView;
 import io.unidatum.exchange.client.view.WithdrawalView;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.OrderTypes;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.protocol.StateQuery;
 import io.unidatum.exchange.protocol.StateQuery.Detail;
 import io.unidatum.exchange.protocol.StateQuery.Scope;
@@ -34,13 +35,12 @@ final class AdminViews {
     private static final int MAX_ROWS = 200;
     private static final int MAX_HITS = 51;
     private static final long FIRST_ACCOUNT = 1_000;
-    private static final long FIRST_USER_ACCOUNT = 1_000_000_000;
 
     private AdminViews() {}
 
     static Map<String, Object> markets(final StateSource state) {
-        // Self-registered users get account numbers from a separate range.
-        final StatePage page = state.read(StateQuery.of(Scope.LAST_BELOW, FIRST_USER_ACCOUNT));
+        // A back end's customers and self-registered users get account numbers from higher ranges.
+        final StatePage page = state.read(StateQuery.of(Scope.LAST_BELOW, ReservedAccounts.FIRST_OF_BACK_END));
         final ExchangeView view = page.view();
         final Map<String, Object> response = new LinkedHashMap<>();
         response.put(

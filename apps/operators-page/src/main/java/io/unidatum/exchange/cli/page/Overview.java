@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.page;
 import io.unidatum.exchange.cli.operator.monitor.MetricsPage.Sample;
 import io.unidatum.exchange.cli.operator.monitor.MonitoredProcess;
 import io.unidatum.exchange.cli.operator.monitor.StatusSample;
+import io.unidatum.exchange.runtime.health.HealthStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -130,13 +131,9 @@ final class Overview implements AutoCloseable {
                 journal < 16 * MIB,
                 "event " + StatusSample.number(now.sequence(), 0) + ", " + StatusSample.number(journal / 1024, 0)
                         + " KiB not recorded yet"));
-        final boolean publishes = now.max("exchange_market_data_up") == 1;
-        stages.add(new Stage(
-                "Market data",
-                publishes,
-                publishes ? "is published" : "is not published",
-                lagMs(MonitoredProcess.Kind.MARKET_DATA, now),
-                impaired(MonitoredProcess.Kind.MARKET_DATA, now)));
+        if (count(now, facts -> facts.watched().kind() == MonitoredProcess.Kind.MARKET_DATA) > 0) {
+            stages.add(marketData(now));
+        }
         final double postgres = now.max("exchange_ledger_postgres_up");
         stages.add(new Stage(
                 "Ledger",
@@ -144,16 +141,9 @@ final class Overview implements AutoCloseable {
                 Double.isNaN(postgres) ? "not running" : "PostgreSQL is " + (postgres == 1 ? "up" : "down"),
                 lagMs(MonitoredProcess.Kind.LEDGER, now),
                 impaired(MonitoredProcess.Kind.LEDGER, now)));
-        final String settlement = state(now, "exchange_settlement_state");
-        final double pending = now.max("exchange_settlement_pending_transfers");
-        final double waiting = now.max("exchange_settlement_withdrawals_waiting");
-        stages.add(new Stage(
-                "Settlement",
-                settlement.equals("running"),
-                Double.isNaN(pending)
-                        ? settlement
-                        : settlement + ", " + counted(pending, "transfer") + " pending, "
-                                + counted(waiting, "withdrawal") + " waiting"));
+        if (!isWithoutDecoin(now)) {
+            stages.add(settlement(now));
+        }
 
         final double differences = now.max("exchange_reconciliation_differences");
         final double ageS = now.max("exchange_reconciliation_age_seconds");
@@ -164,6 +154,38 @@ final class Overview implements AutoCloseable {
                         ? "no result"
                         : counted(differences, "difference") + ", " + StatusSample.number(ageS, 0) + " s ago"));
         return stages;
+    }
+
+    private Stage marketData(final StatusSample now) {
+        final boolean publishes = now.max("exchange_market_data_up") == 1;
+        return new Stage(
+                "Market data",
+                publishes,
+                publishes ? "is published" : "is not published",
+                lagMs(MonitoredProcess.Kind.MARKET_DATA, now),
+                impaired(MonitoredProcess.Kind.MARKET_DATA, now));
+    }
+
+    /** The gateways know it from the ledger adapters. While those are silent, settlement counts as a stage. */
+    private static boolean isWithoutDecoin(final StatusSample now) {
+        final List<HealthStatus> reported = now.facts().stream()
+                .flatMap(facts -> facts.health().components().stream())
+                .map(components -> components.condition("decoin").status())
+                .toList();
+        return !reported.isEmpty() && reported.stream().allMatch(HealthStatus.NOT_CONFIGURED::equals);
+    }
+
+    private static Stage settlement(final StatusSample now) {
+        final String state = state(now, "exchange_settlement_state");
+        final double pending = now.max("exchange_settlement_pending_transfers");
+        final double waiting = now.max("exchange_settlement_withdrawals_waiting");
+        return new Stage(
+                "Settlement",
+                state.equals("running"),
+                Double.isNaN(pending)
+                        ? state
+                        : state + ", " + counted(pending, "transfer") + " pending, " + counted(waiting, "withdrawal")
+                                + " waiting");
     }
 
     private static List<Impairment> impaired(final MonitoredProcess.Kind kind, final StatusSample now) {

@@ -27,7 +27,7 @@ abstract class PageOverviewCases extends PageCases {
         browser.press(Keys.ESCAPE);
         assertThat(browser.findings("[aria-label=Alerts]")).isEmpty();
         browser.click("[aria-label='Runbook: NodeDown']");
-        browser.nextTab().awaitText(":target", "losing a second one stops the exchange");
+        browser.nextTab().awaitText(":target", "Losing a second one stops the exchange");
         browser.closeOtherTabs();
         exchange.fire(Map.of());
     }
@@ -39,6 +39,9 @@ abstract class PageOverviewCases extends PageCases {
                 SELECT record_status(1, ROW(date_trunc('minute', now()) - ago * interval '1 minute', 0::bit(60),
                   0::bit(60), 0::bit(60), '{"2.0": 570, "50.0": 30}', 1500, 42, '{}', NULL)::status_minutes)
                 FROM generate_series(60, 1, -1) ago WHERE ago NOT BETWEEN 31 AND 35""");
+        exchange.execute("""
+                SELECT record_leader(term, 2, now() - (50 - term) * interval '1 minute')
+                FROM generate_series(40, 41) term""");
         visit("overview");
         browser.awaitText(LAST_DAY, "peak 10/s");
         assertThat(browser.text(LAST_DAY)).contains("2 ms / 50 ms", "peak 1 s", "42 %");
@@ -54,6 +57,7 @@ abstract class PageOverviewCases extends PageCases {
             browser.awaitText("#incidents", "Trading, market data, deposits and withdrawals were down");
             assertThat(browser.text("main"))
                     .contains("Trading: 5 min", "A cable was cut " + MARKUP, "2 ms", "% uptime")
+                    .contains("Leader changes", "Node 2 became the leader in term 41")
                     .doesNotContain("customers ask", "node-0");
             browser.run("document.querySelector('#chart-latency-of-orders-by-day').focus()");
             browser.press(Keys.HOME);

@@ -22,12 +22,17 @@ public final class KillSwitchHandler implements CommandHandler {
     private final ExchangeState state;
     private final AccountEvents events;
     private final MassCancellation cancellation;
+    private final BackEndBlocks backEndBlocks;
 
     public KillSwitchHandler(
-            final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
+            final ExchangeState state,
+            final AccountEvents events,
+            final MassCancellation cancellation,
+            final BackEndBlocks backEndBlocks) {
         this.state = state;
         this.events = events;
         this.cancellation = cancellation;
+        this.backEndBlocks = backEndBlocks;
     }
 
     @Override
@@ -41,8 +46,10 @@ public final class KillSwitchHandler implements CommandHandler {
         if (!reasonText.isPrintable()) {
             return RejectReason.INVALID_NAME;
         }
+        final boolean wasBlockedByBackEndOnly = backEndBlocks.onOtherBlock(account);
         // No rate limit refuses a kill switch, so repeating it must not add a row to the audit trail each time.
         if (!state.accounts.isBlockedItself(account)
+                || wasBlockedByBackEndOnly
                 || command.role() == Role.OPERATOR
                 || !state.omitsRepeatedKillSwitches()) {
             // Ending the block of a closed account would reopen it, so such an account keeps its status.

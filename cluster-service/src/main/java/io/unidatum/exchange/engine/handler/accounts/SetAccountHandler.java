@@ -24,13 +24,18 @@ public final class SetAccountHandler implements CommandHandler {
     private final OmittedSettings omitted;
     private final AccountEvents events;
     private final MassCancellation cancellation;
+    private final BackEndBlocks backEndBlocks;
 
     public SetAccountHandler(
-            final ExchangeState state, final AccountEvents events, final MassCancellation cancellation) {
+            final ExchangeState state,
+            final AccountEvents events,
+            final MassCancellation cancellation,
+            final BackEndBlocks backEndBlocks) {
         this.state = state;
         this.omitted = new OmittedSettings(state);
         this.events = events;
         this.cancellation = cancellation;
+        this.backEndBlocks = backEndBlocks;
     }
 
     @Override
@@ -78,8 +83,10 @@ public final class SetAccountHandler implements CommandHandler {
         state.accounts.maxOrdersPerSecond(account, (int) maxOrdersPerSecond);
         events.accountChanged(account, reasonText);
         if (decoder.status() == AccountStatus.ACTIVE) {
+            backEndBlocks.end(account, reasonText);
             reopenSubAccounts(account);
         } else if (decoder.status() == AccountStatus.BLOCKED && state.cancelsOrdersOfBlockedAccounts()) {
+            backEndBlocks.onOtherBlock(account);
             cancellation.cancelBlocked(account);
         }
         return RejectReason.NONE;

@@ -48,6 +48,9 @@ final class OrderDraft {
     private final OrderFields groupEntry;
     private OrderFields fields;
 
+    /** Whether the order has none of the rare terms, whose rules are then skipped. */
+    private boolean isPlain;
+
     OrderDraft(final ExchangeState state, final OrderFactory factory) {
         this.state = state;
         this.orders = state.orders;
@@ -68,6 +71,7 @@ final class OrderDraft {
                 command.blockOffset(),
                 command.blockLength(),
                 command.version(NewOrderDecoder.BLOCK_LENGTH));
+        isPlain = NewOrderRules.isPlain(decoder, fields);
     }
 
     /** Takes an order of a command's group, which is a NewOrder without its header. */
@@ -75,6 +79,7 @@ final class OrderDraft {
         wrapGroupEntry(decoder, command, index);
         groupEntry.readNewOrder(command.bytes(), decoder.offset(), decoder.actingVersion(), command.account());
         fields = groupEntry;
+        isPlain = NewOrderRules.isPlain(decoder, fields);
     }
 
     long instrumentId() {
@@ -123,7 +128,7 @@ final class OrderDraft {
                 OrderKind.of(decoder.orderType(), decoder.timeInForce()),
                 instrument.tick().divideExactly(fields.price()),
                 instrument.lot().divideExactly(fields.quantity()));
-        if (!NewOrderRules.isPlain(decoder, fields)) {
+        if (!isPlain) {
             addTerms(order, now);
         }
         return order;
@@ -202,11 +207,10 @@ final class OrderDraft {
     }
 
     private RejectReason checkKind() {
-        if (!NewOrderRules.areEnumsKnown(decoder, state)) {
+        if (!NewOrderRules.areCodesKnown(decoder, state) || !isPlain && !NewOrderRules.isKindKnown(decoder, state)) {
             return RejectReason.UNKNOWN_ENUM_VALUE;
         }
-        return NewOrderRules.isPlain(decoder, fields)
-                        || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder, state)
+        return isPlain || state.hasAdvancedOrders() && NewOrderRules.isSupported(decoder, state)
                 ? RejectReason.NONE
                 : RejectReason.UNSUPPORTED;
     }
@@ -216,7 +220,13 @@ final class OrderDraft {
             return RejectReason.INVALID_QUANTITY;
         }
         final RejectReason reason = isSized ? NewOrderRules.checkQuantity(decoder, instrument) : RejectReason.NONE;
-        return reason == RejectReason.NONE ? NewOrderRules.checkPrices(decoder, instrument, now) : reason;
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        final RejectReason ofPrice = NewOrderRules.checkPrice(decoder, instrument);
+        return ofPrice != RejectReason.NONE || isPlain
+                ? ofPrice
+                : NewOrderRules.checkRareTerms(decoder, instrument, now);
     }
 
     private void addTerms(final int order, final long now) {
@@ -256,7 +266,8 @@ final class OrderDraft {
         if (room != RejectReason.NONE) {
             return room;
         }
-        final boolean isOneTooMany = orders.type(order) == OrderType.TRAILING_STOP
+        final boolean isOneTooMany = !isPlain
+                && orders.type(order) == OrderType.TRAILING_STOP
                 && !instrument.triggers.mayTrailAnother(accounts.master(account))
                 && !replaced.hasTrailingStop();
         return isOneTooMany ? RejectReason.TOO_MANY_TRAILING_STOPS : RejectReason.NONE;

@@ -157,6 +157,15 @@ public final class AccountDetails {
         obtain(account).deadManTimer = value;
     }
 
+    /** Null unless a firm's back end has opened the account. */
+    public BackEndAccount backEnd(final int account) {
+        return read(account).backEnd;
+    }
+
+    public void backEnd(final int account, final BackEndAccount value) {
+        obtain(account).backEnd = value;
+    }
+
     private Entry read(final int account) {
         final int number = AccountRecords.number(account);
         final int page = number >>> PAGE_BITS;
@@ -190,6 +199,7 @@ public final class AccountDetails {
         Position firstPosition;
         WatchedConnection firstConnection;
         DeadManTimer deadManTimer;
+        BackEndAccount backEnd;
         Int2IntHashMap furtherBalances;
         long[] apiKeyIds = NO_IDS;
         int apiKeyCount;

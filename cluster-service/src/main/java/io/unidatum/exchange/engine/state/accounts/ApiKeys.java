@@ -27,6 +27,10 @@ public final class ApiKeys {
         public boolean isRestricted() {
             return expireTime != 0 || !networks.isEmpty();
         }
+
+        public ApiKey revoked() {
+            return new ApiKey(id, account, generation, permissions, false, expireTime, networks, owner);
+        }
     }
 
     private final TreeMap<Long, ApiKey> keys = new TreeMap<>();

@@ -75,12 +75,15 @@ public final class KeyCheck {
 
     /** Returns the key's secret that matches the signature, or null if none does. */
     private byte[] secretOf(final long apiKeyId, final int generation, final Predicate<byte[]> isSignedBy) {
-        return secrets.isConfigured()
-                ? secrets.secretsOf(apiKeyId, generation).stream()
-                        .filter(isSignedBy)
-                        .findFirst()
-                        .orElse(null)
-                : null;
+        if (!secrets.isConfigured()) {
+            return null;
+        }
+        for (final byte[] secret : secrets.secretsOf(apiKeyId, generation)) {
+            if (isSignedBy.test(secret)) {
+                return secret;
+            }
+        }
+        return null;
     }
 
     /** Returns a key's current 32-byte secret. */

@@ -2,8 +2,6 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.protocol.ReservedAccounts;
-import io.unidatum.exchange.runtime.postgres.AccountTrades;
-import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -64,18 +62,9 @@ record BookedTrades(Connection connection, List<Long> accounts, String asset, in
 
     /** Reads the first trades in which an account is the maker, and the first in which one is the taker. */
     private List<Trade> asParty(final Window window) throws SQLException {
-        if (!window.hasTradesOf(connection, accounts)) {
-            return List.of();
-        }
-        final AccountTrades trades = window.tradesOf(accounts).from("booked_trades");
-        if (asset != null) {
-            trades.inMarkets(marketsOf(connection, asset));
-        }
-        final boolean oldestFirst = window.span().oldestFirst();
-        final String limit = Integer.toString(count);
-        final String sql = trades.first(Role.MAKER, COLUMNS, oldestFirst, limit) + " UNION ALL "
-                + trades.first(Role.TAKER, COLUMNS, oldestFirst, limit);
-        return new BoundQuery(connection, sql).list(Trade::of);
+        final Set<Long> markets = asset == null ? null : marketsOf(connection, asset);
+        return new WindowTrades(connection, window, accounts, markets)
+                .first("booked_trades", COLUMNS, count, Trade::of);
     }
 
     /**

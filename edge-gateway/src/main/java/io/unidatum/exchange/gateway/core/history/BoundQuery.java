@@ -1,6 +1,7 @@
 package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.gateway.core.view.Span;
+import io.unidatum.exchange.runtime.postgres.PagingPlannerSettings;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -56,6 +57,14 @@ public final class BoundQuery {
         final List<T> found = new ArrayList<>();
         each(rows -> found.add(row.read(rows)));
         return found;
+    }
+
+    /** Like {@link #list}, for a query that suits {@link PagingPlannerSettings#keepPlans}. */
+    @SuppressWarnings("try")
+    <T> List<T> listByKeptPlan(final Sql.Row<T> row) throws SQLException {
+        try (PagingPlannerSettings.Change kept = PagingPlannerSettings.keepPlans(connection)) {
+            return list(row);
+        }
     }
 
     <T> T first(final Sql.Row<T> row, final T otherwise) throws SQLException {

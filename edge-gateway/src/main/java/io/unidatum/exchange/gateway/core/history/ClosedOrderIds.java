@@ -88,13 +88,13 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf, Wind
 
     private List<Long> byStatusAndMarket(final Span span, final int rowsPerRange) throws SQLException {
         final String sql = HEADS_OF_RANGES
-                .replace("$time", TimeBounds.condition("created_at", span))
+                .replace("$time", window.condition("created_at", span))
                 .replace("$order", LedgerSchema.nullsFirst(span));
         return overRanges(sql)
                 .with(filter.account(), span.fromId(), span.beforeId(), asOf)
                 .withTimes(span)
                 .with(rowsPerRange, span.limit() + 1)
-                .list(row -> row.getLong(1));
+                .listByKeptPlan(row -> row.getLong(1));
     }
 
     /**
@@ -109,7 +109,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf, Wind
         final String sql = "SELECT order_id FROM " + (isNamed ? "orders" : "order_heads")
                 + " WHERE account_id = ANY (?) AND order_id >= ? AND order_id < ?"
                 + " AND last_sequence <= ? AND status = ANY (?)"
-                + TimeBounds.condition("created_at", span)
+                + window.condition("created_at", span)
                 + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
                 + (isNamed ? " AND client_order_id = ?" : " AND is_head")
                 + " ORDER BY " + order + " LIMIT ?";
@@ -119,7 +119,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf, Wind
                 .withIf(filter.instrumentId() != 0, market())
                 .withIf(isNamed, filter.clientOrderId())
                 .with(span.limit() + 1)
-                .list(row -> row.getLong(1));
+                .listByKeptPlan(row -> row.getLong(1));
     }
 
     /**
@@ -130,7 +130,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf, Wind
         // A head may be older than the span, but it is of the same day as its members.
         final Span days = span.during(span.fromNs() - span.fromNs() % DAY_NS, span.beforeNs());
         final String sql = MEMBERS.replace("$groups", (byMarket ? GROUPS_OF_RANGES : "") + GROUPS_OF_ACCOUNT)
-                .replace("$time", TimeBounds.condition("created_at", days))
+                .replace("$time", window.condition("created_at", days))
                 .replace("$way", span.oldestFirst() ? "" : " DESC");
         final BoundQuery query = byMarket
                 ? overRanges(sql)
@@ -142,7 +142,7 @@ record ClosedOrderIds(Connection connection, OrderFilter filter, long asOf, Wind
                 .withTimes(days)
                 .with(statuses(), market())
                 .with(span.fromId(), span.beforeId(), asOf, span.limit() + 1)
-                .list(row -> row.getLong(1));
+                .listByKeptPlan(row -> row.getLong(1));
     }
 
     /** Starts a query that can refer to {@code ranges}, the pairs of status and market that pass the filter. */

@@ -38,14 +38,19 @@ record DerivedEntries(long sequence, long firstTrade, long lastTrade) {
     static DerivedEntries now(final Connection connection) throws SQLException {
         final DerivedEntries position = new BoundQuery(connection, POSITION)
                 .first(row -> new DerivedEntries(row.getLong(1), row.getLong(2), 0), new DerivedEntries(0, 0, 0));
+        return position.withLastTrade(connection);
+    }
+
+    /** Returns a copy that knows the last trade up to this position. */
+    DerivedEntries withLastTrade(final Connection connection) throws SQLException {
         final List<Long> last =
                 Window.readPage(TimedTable.TRADES.windows(connection, Span.newest(1)), 1, window -> new BoundQuery(
                                 connection,
                                 LAST_TRADE.replace(
                                         "$partitions", window.partitions().condition("traded_at")))
-                        .with(position.sequence)
+                        .with(sequence)
                         .list(row -> row.getLong(1)));
-        return new DerivedEntries(position.sequence, position.firstTrade, last.isEmpty() ? 0 : last.get(0));
+        return new DerivedEntries(sequence, firstTrade, last.isEmpty() ? 0 : last.get(0));
     }
 
     /**

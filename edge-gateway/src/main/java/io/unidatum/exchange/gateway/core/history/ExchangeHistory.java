@@ -207,7 +207,7 @@ public final class ExchangeHistory implements TradingHistory {
     public CompletableFuture<Totals> totalsBefore(
             final long account, final boolean withSubAccounts, final long timeNs) {
         return reach(account, withSubAccounts, 0, ExchangeHistory::lastChange)
-                .thenCompose(reached -> totalsBefore(reached, timeNs));
+                .thenCompose(reached -> statements.totalsBefore(reached.accounts(), timeNs, reached.lastSequence()));
     }
 
     /** Returns an account's totals before an entry's event. Fails with HISTORY_ARCHIVED if they cannot be exact. */
@@ -215,10 +215,6 @@ public final class ExchangeHistory implements TradingHistory {
             final long account, final boolean withSubAccounts, final LedgerEntry entry) {
         return reach(account, withSubAccounts, 0, ExchangeHistory::lastChange)
                 .thenCompose(reached -> statements.totalsBefore(reached.accounts(), entry));
-    }
-
-    private CompletableFuture<Totals> totalsBefore(final Reached reached, final long timeNs) {
-        return statements.totalsBefore(reached.accounts(), timeNs, reached.lastSequence());
     }
 
     /**
@@ -235,12 +231,17 @@ public final class ExchangeHistory implements TradingHistory {
             final long minSequence) {
         return requireAsset(account, asset, minSequence)
                 .thenCompose(known -> reach(account, withSubAccounts, minSequence, ExchangeHistory::lastChange))
-                .thenCompose(reached -> totalsBefore(reached, fromNs)
-                        .thenCompose(opening -> totalsBefore(reached, beforeNs).thenApply(opening::until))
-                        .thenApply(lines -> lines.stream()
-                                .filter(line -> asset == null || line.asset().equals(asset))
-                                .toList())
-                        .thenApply(lines -> new Page<>(lines, false, readModel.warning(), reached.viewSequence())));
+                .thenCompose(reached -> statements
+                        .period(reached.accounts(), fromNs, beforeNs, reached.lastSequence())
+                        .thenApply(period -> {
+                            final List<StatementLine> lines = period.lines().stream()
+                                    .filter(line ->
+                                            asset == null || line.asset().equals(asset))
+                                    .toList();
+                            // The ledger may be ahead of this gateway's view.
+                            final long sequence = Math.max(reached.viewSequence(), period.sequence());
+                            return new Page<>(lines, false, readModel.warning(), sequence);
+                        }));
     }
 
     /** Returns the operator's instructions for deposits of an asset, or null if there are none. */

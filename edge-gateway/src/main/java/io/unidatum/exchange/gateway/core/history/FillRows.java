@@ -3,8 +3,6 @@ package io.unidatum.exchange.gateway.core.history;
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.gateway.core.view.Fill;
 import io.unidatum.exchange.gateway.core.view.Span;
-import io.unidatum.exchange.runtime.postgres.AccountTrades;
-import io.unidatum.exchange.runtime.postgres.AccountTrades.Role;
 import io.unidatum.exchange.runtime.postgres.PartitionSearch;
 import io.unidatum.exchange.sbe.common.Side;
 import io.unidatum.exchange.sbe.common.TradeKind;
@@ -12,6 +10,7 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 
 /** Reads trades as the fills of an account. Stateless. */
@@ -46,21 +45,17 @@ public final class FillRows {
                 count,
                 window -> filter.orderId() == 0 && filter.instrumentId() == 0
                         ? inAllMarkets(connection, owners, window, count)
-                        : filtered(connection, owners, filter, window.span(), count));
+                        : filtered(connection, owners, filter, window, count));
     }
 
     private static List<Fill> inAllMarkets(
             final Connection connection, final List<Long> accounts, final Window window, final int count)
             throws SQLException {
-        if (!window.hasTradesOf(connection, accounts)) {
-            return List.of();
-        }
-        final AccountTrades trades = window.tradesOf(accounts);
-        final boolean oldestFirst = window.span().oldestFirst();
-        final String limit = Integer.toString(count);
-        final String sql = trades.first(Role.MAKER, COLUMNS_WITH_ROLE, oldestFirst, limit) + " UNION ALL "
-                + trades.first(Role.TAKER, COLUMNS_WITH_ROLE, oldestFirst, limit) + pageOrder(window.span());
-        return new BoundQuery(connection, sql).with(count).list(FillRows::fillOfRole);
+        final Comparator<Fill> byId = Comparator.comparingLong(Fill::tradeId);
+        return new WindowTrades(connection, window, accounts, null)
+                .first("trades", COLUMNS_WITH_ROLE, count, FillRows::fillOfRole).stream()
+                        .sorted((window.span().oldestFirst() ? byId : byId.reversed()).thenComparing(Fill::maker))
+                        .toList();
     }
 
     /** Reads the fills of one order or one market. */
@@ -68,13 +63,13 @@ public final class FillRows {
             final Connection connection,
             final List<Long> accounts,
             final FillFilter filter,
-            final Span span,
+            final Window window,
             final int count)
             throws SQLException {
         final Array owners = connection.createArrayOf("bigint", accounts.toArray());
-        return MergedRanges.read(span, count, Fill::tradeId, (part, rowsPerRange) -> {
+        return MergedRanges.read(window.span(), count, Fill::tradeId, (part, rowsPerRange) -> {
             final String sql = "SELECT t.* FROM unnest(?) AS owner (id) CROSS JOIN LATERAL (("
-                    + side(filter, part, "maker") + ") UNION ALL (" + side(filter, part, "taker") + ")) t"
+                    + side(filter, window, "maker") + ") UNION ALL (" + side(filter, window, "taker") + ")) t"
                     + pageOrder(part);
             final BoundQuery query = new BoundQuery(connection, sql).with(owners);
             for (int side = 0; side < 2; side++) {
@@ -84,7 +79,7 @@ public final class FillRows {
                         .withIf(filter.orderId() != 0, TradeRows.only(connection, filter.orderId()))
                         .with(rowsPerRange);
             }
-            return query.with(count).list(FillRows::fillOfRole);
+            return query.with(count).listByKeptPlan(FillRows::fillOfRole);
         });
     }
 
@@ -105,11 +100,16 @@ public final class FillRows {
         if (filter.orderId() == 0) {
             return accounts;
         }
-        final String sql = "SELECT account_id FROM orders WHERE order_id = ? AND ? IN (0, instrument_id)";
-        final long owner = new BoundQuery(connection, sql)
-                .with(filter.orderId(), Integer.toUnsignedLong(filter.instrumentId()))
-                .first(row -> row.getLong(1), 0L);
-        return accounts.contains(owner) ? List.of(owner) : List.of();
+        final String sql = "SELECT account_id FROM orders WHERE order_id = ANY (?) AND ? IN (0, instrument_id)"
+                + " ORDER BY order_id LIMIT 1";
+        return new BoundQuery(connection, sql)
+                        .with(
+                                TradeRows.only(connection, filter.orderId()),
+                                Integer.toUnsignedLong(filter.instrumentId()))
+                        .listByKeptPlan(row -> row.getLong(1))
+                        .stream()
+                        .filter(accounts::contains)
+                        .toList();
     }
 
     /** Finds the partitions that hold the trades from an id on. */
@@ -137,12 +137,13 @@ public final class FillRows {
     }
 
     /** Builds the query for one side, in a form that forces use of the filter's index; see {@link TradeRows}. */
-    private static String side(final FillFilter filter, final Span span, final String role) {
+    private static String side(final FillFilter filter, final Window window, final String role) {
+        final Span span = window.span();
         final String range = filter.orderId() != 0
                 ? "$role_account = owner.id AND $role_order_id = ANY (?) ORDER BY $role_order_id$way, trade_id$way"
                 : "$role_account = owner.id ORDER BY trade_id" + LedgerSchema.nullsFirst(span);
         final String sql = "SELECT " + COLUMNS_WITH_ROLE + " FROM trades WHERE trade_id >= ? AND trade_id < ?"
-                + TimeBounds.condition("traded_at", span)
+                + window.condition("traded_at", span)
                 + (filter.instrumentId() == 0 ? "" : " AND instrument_id = ?")
                 + " AND " + range + " LIMIT ?";
         return sql.replace("$role", role).replace("$way", span.oldestFirst() ? "" : " DESC");

@@ -26,8 +26,9 @@ public final class LedgerRows {
     private static final String TRANSFER_CODE = Integer.toString(LedgerEntry.Kind.TRANSFER.code());
 
     /**
-     * Queries each asset separately, in the form that forces use of the account index; see {@link TradeRows}. Only a
-     * master account gets the names of sub-accounts.
+     * Queries each asset that an account has ever held, in the form that forces use of the account index; see
+     * {@link TradeRows}. A fee can pass through the exchange's own accounts without creating a balance, so they are
+     * searched for all assets. Only a master account gets the names of sub-accounts.
      */
     private static final String ENTRIES = """
             SELECT e.account_id, e.sequence, e.entry, a.name, e.amount, e.kind, e.booked_at,
@@ -38,13 +39,15 @@ public final class LedgerRows {
             SELECT (SELECT name FROM accounts WHERE master_account = ANY (?)
               AND account_id = CASE WHEN e.amount < 0 THEN to_account ELSE from_account END)
             FROM transfers WHERE transfer_id = e.sequence) END AS counter_account_name
-            FROM unnest(?) AS owner (id) CROSS JOIN assets a CROSS JOIN LATERAL (
+            FROM unnest(?) AS owner (id) CROSS JOIN LATERAL (
+              SELECT asset_id, name FROM assets WHERE name = coalesce(?, name) AND (owner.id < $firstCustomer
+                OR asset_id = ANY (ARRAY(SELECT asset_id FROM balances WHERE account_id = owner.id))) OFFSET 0) a
+            CROSS JOIN LATERAL (
               SELECT * FROM stored_entries
               WHERE account_id = ANY (ARRAY[owner.id]) AND asset_id = a.asset_id AND sequence >= ? AND sequence < ?$time
               ORDER BY account_id $order, sequence $order LIMIT ?) e
-            WHERE ?::text IS NULL OR a.name = ?
             ORDER BY e.sequence $order, e.entry LIMIT ?
-            """;
+            """.replace("$firstCustomer", Long.toString(ReservedAccounts.FIRST_CUSTOMER));
 
     /** Movements are adjustments, and transfers from the fee account (1) and to or from the house (2). */
     private static final String CAUSES = """
@@ -128,7 +131,8 @@ public final class LedgerRows {
                     window.span().before(Math.min(window.span().beforeId(), span.beforeId())),
                     count,
                     LedgerEntry::sequence,
-                    (part, rowsPerRange) -> stored(connection, owners, asset, part, rowsPerRange));
+                    (part, rowsPerRange) ->
+                            stored(connection, owners, asset, new Window(part, window.partitions()), rowsPerRange));
             if (!withDerived) {
                 return stored;
             }
@@ -154,18 +158,19 @@ public final class LedgerRows {
             final Connection connection,
             final Array accounts,
             final String asset,
-            final Span span,
+            final Window window,
             final int rowsPerRange)
             throws SQLException {
+        final Span span = window.span();
         final String sql = ENTRIES.replace("$transfer", TRANSFER_CODE)
                 .replace("$order", span.oldestFirst() ? "" : "DESC")
-                .replace("$time", TimeBounds.condition("booked_at", span));
+                .replace("$time", window.condition("booked_at", span));
         final int limit = span.limit() + MAX_OF_ONE_EVENT;
         return new BoundQuery(connection, sql)
-                .with(accounts, accounts, span.fromId(), span.beforeId())
+                .with(accounts, accounts, asset, span.fromId(), span.beforeId())
                 .withTimes(span)
-                .with(rowsPerRange, asset, asset, limit)
-                .list(row -> new LedgerEntry(
+                .with(rowsPerRange, limit)
+                .listByKeptPlan(row -> new LedgerEntry(
                         row.getLong("account_id"),
                         row.getLong("sequence"),
                         row.getInt("entry"),

@@ -21,8 +21,7 @@ final class PastTotals {
 
     /** One statement, so that the balances are those of exactly this position. */
     private static final String TODAY = """
-            SELECT p.sequence, first_trade_id, (SELECT max(trade_id) FROM trades),
-              b.account_id, a.name, b.available + b.held
+            SELECT p.sequence, first_trade_id, b.account_id, a.name, b.available + b.held
             FROM journal_position p CROSS JOIN ledger_layout
               LEFT JOIN (balances b JOIN assets a USING (asset_id)) ON b.account_id = ANY (?)
             WHERE consumer = 'ledger'""";
@@ -31,7 +30,7 @@ final class PastTotals {
     private final Span earlier;
     private final Span later;
     private final int rowsPerRange;
-    private final Map<EntrySource, Span> remaining = new EnumMap<>(EntrySource.class);
+    private final Map<EntrySource, Window> remaining = new EnumMap<>(EntrySource.class);
     private Totals totals = new Totals();
     private DerivedEntries extent = new DerivedEntries(0, 0, 0);
 
@@ -93,9 +92,10 @@ final class PastTotals {
         if (span.fromNs() == Long.MAX_VALUE) {
             return;
         }
-        remaining.put(EntrySource.STORED, TimedTable.LEDGER_ENTRIES.bounded(connection, span));
+        final Window stored = TimedTable.LEDGER_ENTRIES.whole(connection, span);
+        remaining.put(EntrySource.STORED, stored);
         if (extent.firstTrade() != 0) {
-            final Span trades = extent.tradesIn(connection, span);
+            final Window trades = Window.of(extent.tradesIn(connection, span), stored.partitions());
             remaining.put(EntrySource.MAKER, trades);
             remaining.put(EntrySource.TAKER, trades);
             if (accounts.contains(ReservedAccounts.FEES)) {
@@ -114,11 +114,12 @@ final class PastTotals {
         new BoundQuery(connection, TODAY)
                 .with(connection.createArrayOf("bigint", others))
                 .each(row -> {
-                    extent = new DerivedEntries(row.getLong(1), row.getLong(2), row.getLong(3));
-                    if (row.getString(5) != null) {
-                        totals.add(row.getLong(4), row.getString(5), row.getLong(6));
+                    extent = new DerivedEntries(row.getLong(1), row.getLong(2), 0);
+                    if (row.getString(4) != null) {
+                        totals.add(row.getLong(3), row.getString(4), row.getLong(5));
                     }
                 });
+        extent = extent.withLastTrade(connection);
         stretches = accounts.stream()
                 .map(account ->
                         new Stretch(account, Checkpoint.START, next.byAccount().getOrDefault(account, today())))
@@ -153,13 +154,15 @@ final class PastTotals {
     /** Continues until a source has more rows than fit into a step. */
     private void addSome(final Connection connection) throws SQLException {
         for (final EntrySource source : List.copyOf(remaining.keySet())) {
-            final Span rest = remaining.remove(source);
-            final Span head = source.head(connection, stretches, rest, rowsPerRange);
-            source.add(connection, stretches, head, sign, totals);
-            if (head.beforeId() < rest.beforeId()) {
-                remaining.put(source, rest.startingAt(head.beforeId()));
+            final Window rest = remaining.remove(source);
+            final Span span = rest.span();
+            final long end = source.endOfHead(connection, stretches, rest, rowsPerRange);
+            if (end < span.beforeId()) {
+                source.add(connection, stretches, source.window(connection, span.before(end)), sign, totals);
+                remaining.put(source, source.window(connection, span.startingAt(end)));
                 return;
             }
+            source.add(connection, stretches, rest, sign, totals);
         }
     }
 }

@@ -15,17 +15,22 @@ import java.util.function.Function;
  *
  * @param types the column of {@code balance_checkpoints} that lists the types.
  * @param id the column that holds the id by which the rows are paged.
- * @param wanted a query for the types that pass the filter, with the parameters {@code code} and {@code item}.
+ * @param wanted a query for the id of the wanted asset or market, or null for all. Its parameter is {@code item}.
+ * @param code the wanted kind or side.
  */
 record Sieve(String types, String id, String wanted, int code, Object item) {
-    /** Finds the last checkpoint before which the account has no wanted row from an id on. */
+    /**
+     * Finds the last checkpoint before which the account has no wanted row from an id on. It tests each type by itself,
+     * because the overlap of two arrays would cost the square of the number of markets.
+     */
     private static final String SKIPPED = """
-            WITH wanted (types) AS MATERIALIZED (SELECT ARRAY($wanted))
+            WITH wanted (code, item) AS MATERIALIZED (SELECT ?::integer, ($wanted))
             SELECT owner.id, c.$id, c.booked_at >= ? FROM unnest(?) AS owner (id) LEFT JOIN LATERAL (
               SELECT $id, booked_at FROM balance_checkpoints
               WHERE account_id = owner.id AND $id >= ? AND $id < coalesce((
                 SELECT $id FROM balance_checkpoints
-                WHERE account_id = owner.id AND $id >= ? AND coalesce($types && (TABLE wanted), true)
+                WHERE account_id = owner.id AND $id >= ? AND ($types IS NULL OR EXISTS (
+                  SELECT FROM wanted, unnest($types) type WHERE type % 10 = code AND coalesce(type / 10 = item, true)))
                 ORDER BY $id LIMIT 1), ?)
               ORDER BY $id DESC LIMIT 1) c ON true""";
 
@@ -54,13 +59,13 @@ record Sieve(String types, String id, String wanted, int code, Object item) {
 
     /** Passes the entries of a kind, in one asset or, if that is null, in all. */
     static Sieve ofEntries(final LedgerEntry.Kind kind, final String asset) {
-        final String wanted = "SELECT 10::bigint * asset_id + ? FROM assets WHERE name = coalesce(?, name)";
+        final String wanted = "SELECT asset_id FROM assets WHERE name = ?";
         return new Sieve("entry_types", "sequence", wanted, kind.code(), asset);
     }
 
     /** Passes the fills on a side, in one market or, if its id is 0, in all. */
     static Sieve ofFills(final Side side, final int instrumentId) {
-        final String wanted = "SELECT 10 * instrument_id + ? FROM instruments WHERE ? IN (0, instrument_id)";
+        final String wanted = "SELECT nullif(?, 0)";
         return new Sieve("fill_types", "last_trade_id", wanted, side.value(), Integer.toUnsignedLong(instrumentId));
     }
 

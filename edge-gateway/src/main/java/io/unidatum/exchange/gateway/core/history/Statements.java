@@ -19,6 +19,21 @@ record Statements(History history, Duration maxWait) {
         return compute(accounts, PastTotals.beforeTime(accounts, timeNs, PastTotals.ROWS_PER_STEP), sequence);
     }
 
+    /**
+     * The totals at both ends of a period.
+     *
+     * @param sequence the ledger's position, up to which the closing totals include the period's entries.
+     */
+    record Period(List<StatementLine> lines, long sequence) {}
+
+    /** Returns the totals at both ends of a period, once the ledger has stored the given event. */
+    CompletableFuture<Period> period(
+            final List<Long> accounts, final long fromNs, final long beforeNs, final long sequence) {
+        final PastTotals atEnd = PastTotals.beforeTime(accounts, beforeNs, PastTotals.ROWS_PER_STEP);
+        return totalsBefore(accounts, fromNs, sequence).thenCompose(opening -> compute(accounts, atEnd, sequence)
+                .thenApply(closing -> new Period(opening.until(closing), atEnd.sequence())));
+    }
+
     /** Returns the totals before the event of a stored entry. */
     CompletableFuture<Totals> totalsBefore(final List<Long> accounts, final LedgerEntry entry) {
         return compute(accounts, PastTotals.beforeEvent(accounts, entry.sequence()), entry.sequence());

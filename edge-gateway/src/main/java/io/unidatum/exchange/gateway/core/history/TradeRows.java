@@ -43,18 +43,19 @@ final class TradeRows {
         return Window.readPage(
                 TimedTable.TRADES.windows(connection, requested),
                 requested.limit() + 1,
-                window -> readWindow(connection, instrumentId, window.span()));
+                window -> readWindow(connection, instrumentId, window));
     }
 
     private static List<FeedMessage.Trade> readWindow(
-            final Connection connection, final int instrumentId, final Span span) throws SQLException {
-        final String sql = TRADES + " AND trade_id >= ? AND trade_id < ?" + TimeBounds.condition("traded_at", span)
+            final Connection connection, final int instrumentId, final Window window) throws SQLException {
+        final Span span = window.span();
+        final String sql = TRADES + " AND trade_id >= ? AND trade_id < ?" + window.condition("traded_at", span)
                 + (span.oldestFirst() ? OLDEST_FIRST : NEWEST_FIRST);
         return new BoundQuery(connection, sql)
                 .with(only(connection, Integer.toUnsignedLong(instrumentId)), span.fromId(), span.beforeId())
                 .withTimes(span)
                 .with(span.limit() + 1)
-                .list(rows -> trade(instrumentId, rows));
+                .listByKeptPlan(rows -> trade(instrumentId, rows));
     }
 
     /** Wraps one id in an array, for use with {@code = ANY (?)}. */

@@ -3,7 +3,6 @@ package io.unidatum.exchange.gateway.core.history;
 import io.unidatum.exchange.gateway.core.view.Span;
 import io.unidatum.exchange.runtime.postgres.AccountTrades;
 import io.unidatum.exchange.runtime.postgres.PartitionRange;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,18 +40,22 @@ record Window(Span span, PartitionRange partitions) {
         return rows;
     }
 
-    /** Whether the accounts have traded in these partitions. Most accounts have not in most windows. */
-    boolean hasTradesOf(final Connection connection, final Collection<Long> accounts) throws SQLException {
-        return new BoundQuery(connection, "SELECT " + tradesOf(accounts).mayExist())
-                .first(row -> row.getBoolean(1), true);
+    /**
+     * Returns the conditions on a time column for a query with a {@linkplain BoundQuery#listByKeptPlan kept plan}.
+     * Their parameters are the times of a span within the partitions.
+     */
+    String condition(final String column, final Span times) {
+        return partitions.condition(column) + TimeBounds.condition(column, times);
     }
 
     /** Selects the accounts' trades in this window, whose ids must be trade ids. */
     AccountTrades tradesOf(final Collection<Long> accounts) {
+        return confine(AccountTrades.of(accounts).between(span.fromId(), span.beforeId()));
+    }
+
+    /** Keeps the trades at this window's times. */
+    AccountTrades confine(final AccountTrades trades) {
         final boolean isWhole = span.fromNs() == partitions.fromNs() && span.beforeNs() == partitions.beforeNs();
-        return AccountTrades.of(accounts)
-                .between(span.fromId(), span.beforeId())
-                .in(partitions)
-                .where(isWhole ? "" : TimeBounds.literalCondition("traded_at", span));
+        return trades.in(partitions).where(isWhole ? "" : TimeBounds.literalCondition("traded_at", span));
     }
 }

@@ -25,6 +25,8 @@ public final class MarketHub {
     public static final int MAX_TRADES = 1_000;
     public static final int SNAPSHOT_TRADES = 50;
     public static final int MAX_LEVELS = 1_000;
+    public static final String NO_TICKERS =
+            "this exchange has no tickers, because it runs no market data publisher: use trades, books or candles";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketHub.class);
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
@@ -36,6 +38,7 @@ public final class MarketHub {
     private final OrderSource orders;
     private final SnapshotBuilder snapshots;
     private final BooleanSupplier isJournalLate;
+    private final boolean hasPublishers;
     private volatile Status status = new Status(0, 0, 0);
     private long journalSequence;
     private volatile long restartSequence;
@@ -54,11 +57,33 @@ public final class MarketHub {
         }
     }
 
-    /** {@code isJournalLate} tells any thread whether the read model is, or may be, behind the cluster. */
-    public MarketHub(final OrderSource orders, final SnapshotBuilder snapshots, final BooleanSupplier isJournalLate) {
+    /**
+     * Creates a hub without markets.
+     *
+     * @param isJournalLate tells any thread whether the read model is, or may be, behind the cluster.
+     * @param hasPublishers whether the exchange is configured with publishers, even if none is running.
+     */
+    public MarketHub(
+            final OrderSource orders,
+            final SnapshotBuilder snapshots,
+            final BooleanSupplier isJournalLate,
+            final boolean hasPublishers) {
         this.snapshots = snapshots;
         this.orders = orders;
         this.isJournalLate = isJournalLate;
+        this.hasPublishers = hasPublishers;
+    }
+
+    /** Whether the exchange offers tickers at all. May be called from any thread. */
+    public boolean offersTickers() {
+        return hasPublishers;
+    }
+
+    /** Fails with TICKERS_OFF, which no retry can change, unless tickers are offered. May be called from any thread. */
+    public void requireTickers() {
+        if (!hasPublishers) {
+            throw ApiError.notFound("TICKERS_OFF", NO_TICKERS);
+        }
     }
 
     /** Returns the status of the publishers' feed. May be called from any thread. */

@@ -46,11 +46,13 @@ public final class MarketResponses {
 
     /** Copies a market's ticker and best prices. Fails with MARKET_DATA_UNAVAILABLE if it has no ticker. */
     public MarketSummary summary(final InstrumentInfo instrument) {
+        hub.requireTickers();
         return MarketSummary.of(instrument, hub.require(instrument, LiveMarket::hasTicker));
     }
 
     /** Renders the tickers of several markets, as far as they {@linkplain MarketHub#having have data}. */
     public JsonNode tickers(final List<InstrumentInfo> instruments) {
+        hub.requireTickers();
         return each(hub.having(instruments, LiveMarket::hasTicker), MarketJson::ticker, true);
     }
 

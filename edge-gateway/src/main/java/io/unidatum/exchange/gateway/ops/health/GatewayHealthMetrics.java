@@ -21,8 +21,8 @@ public final class GatewayHealthMetrics {
         for (final String name : Components.NAMES) {
             components.gauge(
                     "exchange_gateway_component_up",
-                    "1 if this gateway sees the component as UP",
-                    all -> all.condition(name).status(),
+                    "1 if this gateway sees the component as UP; NaN if it is not configured",
+                    all -> all.condition(name).status().ifConfigured(),
                     "dependency",
                     name);
         }

@@ -60,6 +60,7 @@ public final class HealthMonitor {
             Supplier<ClusterClientStatus> cluster,
             Supplier<ReadModelStatus> readModel,
             Supplier<MarketHub.Status> feed,
+            boolean hasPublishers,
             Supplier<List<InstrumentInfo>> instruments,
             IntSupplier restConnections,
             IntSupplier webSocketConnections,
@@ -133,6 +134,11 @@ public final class HealthMonitor {
     /** Whether the ledger reports that the cluster's history contradicts PostgreSQL's. */
     public boolean isLedgerHistoryLost() {
         return probes.ledger().reports(ledger -> ledger.adapter().reader().historyLost());
+    }
+
+    /** Whether this exchange has market data publishers. */
+    public boolean hasPublishers() {
+        return sources.hasPublishers();
     }
 
     /** Whether this exchange has an accounts service. */
@@ -300,6 +306,9 @@ public final class HealthMonitor {
     }
 
     private GatewayHealth.Consumer marketData() {
+        if (!hasPublishers()) {
+            return new GatewayHealth.Consumer(Condition.of(HealthStatus.NOT_CONFIGURED), null, null, null, null);
+        }
         final MarketHub.Status feed = sources.feed().get();
         final boolean isStale = feed.isStale();
         final GatewayHealth.Consumer publisher = probes.marketData().describe(written(), marketDataLate);

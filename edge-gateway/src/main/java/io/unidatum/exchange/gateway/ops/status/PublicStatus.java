@@ -37,6 +37,7 @@ public final class PublicStatus implements AutoCloseable {
     private final HealthMonitor monitor;
     private final StatusRecords records;
     private final StatusRecorder recorder;
+    private final LeaderRecorder leaders;
     private final long timer;
     private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
     private CompletableFuture<String> response;
@@ -45,18 +46,30 @@ public final class PublicStatus implements AutoCloseable {
 
     /** Starts sampling. If {@code postgres} is null, only the current status is served. */
     public PublicStatus(
-            final Vertx vertx, final HealthMonitor monitor, final Metrics metrics, final DataSource postgres) {
+            final Vertx vertx,
+            final HealthMonitor monitor,
+            final LeaderRecorder leaders,
+            final Metrics metrics,
+            final DataSource postgres) {
         this.vertx = vertx;
         this.monitor = monitor;
+        this.leaders = leaders;
         records = postgres == null ? null : new StatusRecords(postgres);
         recorder = new StatusRecorder(records, metrics, Service.offered(monitor));
         timer = postgres == null ? -1 : vertx.setPeriodic(SAMPLE_INTERVAL_MS, id -> sample());
     }
 
     private void sample() {
-        if (recorder.note(Instant.now().getEpochSecond(), Service.working(monitor), monitor.figures())) {
-            database.execute(recorder::write);
+        final boolean hasMinuteEnded =
+                recorder.note(Instant.now().getEpochSecond(), Service.working(monitor), monitor.figures());
+        if (leaders.takeNews() || hasMinuteEnded) {
+            database.execute(this::write);
         }
+    }
+
+    private void write() {
+        leaders.write(records);
+        recorder.write();
     }
 
     /** Adds the endpoint to the public router. */
@@ -113,7 +126,7 @@ public final class PublicStatus implements AutoCloseable {
     public void close() {
         if (vertx.cancelTimer(timer)) {
             recorder.endMinute();
-            CompletableFuture.runAsync(recorder::write, database)
+            CompletableFuture.runAsync(this::write, database)
                     .completeOnTimeout(null, SAMPLE_INTERVAL_MS, TimeUnit.MILLISECONDS)
                     .join();
         }

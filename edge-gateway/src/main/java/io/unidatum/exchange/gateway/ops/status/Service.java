@@ -16,9 +16,16 @@ enum Service {
     FUNDS,
     LOG_IN;
 
-    /** Returns the services offered. Login requires an accounts service. */
+    /** Returns the services offered. Market data requires a publisher, and login an accounts service. */
     static Set<Service> offered(final HealthMonitor monitor) {
-        return monitor.hasAccountsService() ? EnumSet.allOf(Service.class) : EnumSet.complementOf(EnumSet.of(LOG_IN));
+        final Set<Service> offered = EnumSet.of(TRADING, FUNDS);
+        if (monitor.hasPublishers()) {
+            offered.add(MARKET_DATA);
+        }
+        if (monitor.hasAccountsService()) {
+            offered.add(LOG_IN);
+        }
+        return offered;
     }
 
     /** Returns the services that are up, as seen by this gateway. */

@@ -90,6 +90,9 @@ final class StatusRecorder {
 
     /** Stores the queued minutes. Failed rows are retried with the next minute. Blocks. */
     void write() {
+        if (unwritten.isEmpty()) {
+            return;
+        }
         try {
             records.write(id, unwritten);
             isFailing = false;

@@ -22,8 +22,9 @@ public record StatusRecords(DataSource database) {
             "SET TIME ZONE 'UTC'; SET statement_timeout = '4s'; SET synchronous_commit = local; SET jit = off";
 
     private static final String RECORD = "SELECT record_status(?, json_populate_record(NULL::status_minutes, ?::json))";
+    private static final String RECORD_TERM = "SELECT record_leader(?, ?, ?::timestamptz)";
 
-    /** Returns the public report of uptime, latency and incidents for the last 90 days. */
+    /** Returns the public report of uptime, latency, incidents and leader changes for the last 90 days. */
     public JsonNode history() throws SQLException {
         try (InputStream query = StatusRecords.class.getResourceAsStream("history.sql");
                 Connection connection = database.getConnection()) {
@@ -44,6 +45,18 @@ public record StatusRecords(DataSource database) {
             for (String row = rows.peek(); row != null; row = rows.peek()) {
                 Sql.execute(connection, RECORD, gateway, row);
                 rows.remove(row);
+            }
+        }
+    }
+
+    /** Stores terms and removes them from the queue. A term is stored once, whichever gateways report it. */
+    void writeTerms(final Queue<LeaderRecorder.Term> terms) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            Sql.execute(connection, SESSION);
+            for (LeaderRecorder.Term term = terms.peek(); term != null; term = terms.peek()) {
+                final String seenAt = term.seenAt().toString();
+                Sql.execute(connection, RECORD_TERM, term.id(), term.leader(), seenAt);
+                terms.remove(term);
             }
         }
     }

@@ -112,7 +112,8 @@ final class MarketDataSession implements MarketListener {
     /** Executes a request. Returns the result to send, or null if the new subscription sends its own confirmation. */
     private SubscriptionResult execute(final Request request) {
         final Channel channel = Channel.of(request.channel());
-        if (channel == null) {
+        // After MARKET_DATA_UNAVAILABLE, clients would reconnect endlessly, which also interrupts their books.
+        if (channel == null || channel == Channel.TICKER && !hub.offersTickers()) {
             return SubscriptionResult.UNKNOWN_CHANNEL;
         }
         final InstrumentInfo instrument;

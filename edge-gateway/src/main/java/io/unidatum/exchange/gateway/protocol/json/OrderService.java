@@ -235,6 +235,8 @@ public final class OrderService {
         final ObjectNode json = Json.object();
         final ArrayNode results = json.putArray("results");
         long sequence = 0;
+        boolean hasReplayed = false;
+        boolean hasExecuted = false;
         for (int i = 0; i < responses.size(); i++) {
             final ObjectNode result = results.addObject();
             try {
@@ -244,6 +246,9 @@ public final class OrderService {
                 result.put("status", isNew ? 201 : 200);
                 if (orders.get(0).replayed()) {
                     result.put("replayed", true);
+                    hasReplayed = true;
+                } else {
+                    hasExecuted = true;
                 }
                 if (orders.size() == 1) {
                     result.set("order", order(orders.get(0)));
@@ -257,7 +262,7 @@ public final class OrderService {
                 result.putObject("error").put("code", error.code()).put("message", error.message());
             }
         }
-        return new Response(200, json.put("sequence", sequence), false);
+        return new Response(200, json.put("sequence", sequence), hasReplayed && !hasExecuted);
     }
 
     private static ObjectNode pair(final List<PlacedOrder> legs) {

@@ -2,8 +2,10 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.Amounts;
 import io.unidatum.exchange.gateway.api.Times;
+import io.unidatum.exchange.runtime.SpreadsheetText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -13,7 +15,6 @@ import org.apache.commons.csv.CSVFormat;
 
 /** Builds CSV for spreadsheets, escaping text that would be interpreted as a formula. Not thread safe. */
 public final class CsvText {
-    private static final String FORMULA_PREFIXES = "=+-@\t\r\n";
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS");
 
     private final StringBuilder text = new StringBuilder();
@@ -27,12 +28,21 @@ public final class CsvText {
 
     /** Appends an untrusted text cell. Null gives an empty cell. */
     public CsvText text(final String value) {
-        final boolean isFormula = value != null && !value.isEmpty() && FORMULA_PREFIXES.indexOf(value.charAt(0)) >= 0;
-        return print(isFormula ? "'" + value : value);
+        return print(SpreadsheetText.neverFormula(value));
+    }
+
+    /** Works like {@link #text}, for a name that must not become a number or a date either. */
+    public CsvText name(final String value) {
+        return print(SpreadsheetText.name(value));
     }
 
     /** Appends an amount in units of 10<sup>-8</sup> as a decimal number. */
     public CsvText amount(final long units) {
+        return print(Amounts.text(units));
+    }
+
+    /** Appends a sum in units of 10<sup>-8</sup>, which may exceed 64 bits, as a decimal number. */
+    public CsvText amount(final BigInteger units) {
         return print(Amounts.text(units));
     }
 

@@ -59,6 +59,7 @@ record ListingSiteData(Core core) {
 
     /** Responds with the tickers of all {@link #markets()}. A site would take a missing market for a delisted one. */
     CompletableFuture<Reply> tickers(final Function<List<Ticker>, JsonNode> toJson) {
+        core.markets().hub().requireTickers();
         final List<InstrumentInfo> markets = markets();
         return query(true, responses -> markets.stream().map(responses::summary).toList())
                 .thenApply(found -> Reply.ok(LazyJson.of(

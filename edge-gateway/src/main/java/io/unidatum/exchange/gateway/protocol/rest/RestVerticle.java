@@ -1,13 +1,10 @@
 package io.unidatum.exchange.gateway.protocol.rest;
 
 import io.unidatum.exchange.gateway.api.ApiError;
-import io.unidatum.exchange.gateway.api.ApiException;
 import io.unidatum.exchange.gateway.api.Failures;
-import io.unidatum.exchange.gateway.api.Json;
 import io.unidatum.exchange.gateway.api.Origins;
 import io.unidatum.exchange.gateway.core.auth.Authenticator;
 import io.unidatum.exchange.gateway.core.orders.CommandSequence.Turn;
-import io.unidatum.exchange.gateway.core.orders.OrderAdmission;
 import io.unidatum.exchange.gateway.core.orders.OrderRateLimit;
 import io.unidatum.exchange.gateway.core.share.FairPool;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
@@ -21,14 +18,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.HttpException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -36,18 +31,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The REST server of one event loop. It handles limits, headers, timeouts and errors, and delegates to the endpoints.
+ * The REST server of one event loop. It handles limits, headers and timeouts, and delegates to the endpoints.
  */
 public final class RestVerticle extends VerticleBase {
-    private static final Logger LOGGER = LoggerFactory.getLogger(RestVerticle.class);
     private static final int IDLE_SECONDS = 75;
     private static final long MARGIN_MS = 4_000;
     private static final int MAX_STREAMS = 100;
-    private static final String MOUNTED_API = "mounted";
     private static final String RESERVED_SLOT = "reserved";
     private static final ApiError TOO_MANY_REQUESTS =
             new ApiError(503, "OVERLOADED", "too many requests at once: send it again", 1, null);
@@ -72,7 +63,7 @@ public final class RestVerticle extends VerticleBase {
     private final Consumer<Router> pages;
     private Timeouts bodyTimeouts;
     private Timeouts responseTimeouts;
-    private RefusalPause<HttpConnection> refusals;
+    private RestResponses responses;
     private HttpServer server;
     private volatile int port;
 
@@ -113,7 +104,7 @@ public final class RestVerticle extends VerticleBase {
         load.backlog.watchLoop(task -> context.runOnContext(done -> task.run()));
         bodyTimeouts = new Timeouts(vertx, BodyCollector.DEADLINE_MS);
         responseTimeouts = new Timeouts(vertx, deadlineMs);
-        refusals = new RefusalPause<>(new Timeouts(vertx, RefusalPause.LENGTH_MS)::begin);
+        responses = new RestResponses(context, rateLimit, load, metrics);
         server = settings.tls()
                 .httpServer(
                         vertx,
@@ -160,13 +151,15 @@ public final class RestVerticle extends VerticleBase {
         }
         pages.accept(router);
         router.errorHandler(
-                404, ctx -> fail(ctx, new ApiError(404, "NOT_FOUND", "there is no such resource: see /docs")));
+                404,
+                ctx -> responses.fail(ctx, new ApiError(404, "NOT_FOUND", "there is no such resource: see /docs")));
         router.errorHandler(
                 405,
-                ctx -> fail(
+                ctx -> responses.fail(
                         ctx, new ApiError(405, "METHOD_NOT_ALLOWED", "this resource has no such method: see /docs")));
-        router.errorHandler(400, ctx -> fail(ctx, new ApiError(400, "MALFORMED_REQUEST", "the URL cannot be read")));
-        router.errorHandler(500, ctx -> fail(ctx, internal(ctx, ctx.failure())));
+        router.errorHandler(
+                400, ctx -> responses.fail(ctx, new ApiError(400, "MALFORMED_REQUEST", "the URL cannot be read")));
+        router.errorHandler(500, ctx -> responses.failInternally(ctx, ctx.failure()));
         return router;
     }
 
@@ -183,9 +176,9 @@ public final class RestVerticle extends VerticleBase {
         vertx.executeBlocking(metrics::scrape)
                 .onSuccess(text -> {
                     ctx.response().putHeader("Content-Type", Metrics.CONTENT_TYPE);
-                    write(ctx, text);
+                    RestResponses.write(ctx, text.getBytes(StandardCharsets.UTF_8));
                 })
-                .onFailure(failure -> fail(ctx, internal(ctx, failure)));
+                .onFailure(failure -> responses.failInternally(ctx, failure));
     }
 
     /** Assigns the request id, sets the security headers and checks the origin. */
@@ -227,7 +220,8 @@ public final class RestVerticle extends VerticleBase {
         } else {
             // Reject foreign origins. Where no credentials are required, any web page could otherwise trade through its
             // visitor's browser.
-            fail(ctx, new ApiError(403, "ORIGIN_NOT_ALLOWED", "web pages of this origin may not call this API"));
+            responses.fail(
+                    ctx, new ApiError(403, "ORIGIN_NOT_ALLOWED", "web pages of this origin may not call this API"));
         }
     }
 
@@ -242,9 +236,9 @@ public final class RestVerticle extends VerticleBase {
         final MountedApi mounted = endpoints.mounted();
         if (mounted != null
                 && mounted.paths().stream().anyMatch(pattern -> path.startsWith(pattern.replace("*", "")))) {
-            ctx.put(MOUNTED_API, mounted);
+            RestResponses.useErrorsOf(mounted, ctx);
         }
-        fail(ctx, refusal);
+        responses.fail(ctx, refusal);
     }
 
     private void serve(final RoutingContext ctx, final Route route) {
@@ -264,7 +258,7 @@ public final class RestVerticle extends VerticleBase {
 
     private void serve(final RoutingContext ctx, final MountedApi mounted) {
         final Turn turn = needsTurns(ctx) && mounted.sendsCommand(ctx.request()) ? nextTurn(ctx) : Turn.NONE;
-        ctx.put(MOUNTED_API, mounted);
+        RestResponses.useErrorsOf(mounted, ctx);
         final long notBeforeMs = channelOf(ctx).inputAge().onInput();
         serve(
                 ctx,
@@ -296,7 +290,7 @@ public final class RestVerticle extends VerticleBase {
                     final ApiError refusal = tryBegin(ctx, body);
                     if (refusal != null) {
                         turn.close();
-                        fail(ctx, refusal);
+                        responses.fail(ctx, refusal);
                         return;
                     }
                     respond(ctx, turn, endpoint, body);
@@ -306,7 +300,7 @@ public final class RestVerticle extends VerticleBase {
                     if (ctx.request().version() != HttpVersion.HTTP_2) {
                         ctx.response().putHeader("Connection", "close");
                     }
-                    fail(ctx, error);
+                    responses.fail(ctx, error);
                 });
         collector.collect(ctx.request());
     }
@@ -355,6 +349,7 @@ public final class RestVerticle extends VerticleBase {
             turn.close();
             if (isOrder) {
                 load.backlog.onResponse(hasOutcome(failure));
+                responses.onOrderServed();
             }
             finish(ctx, future);
         }));
@@ -369,171 +364,7 @@ public final class RestVerticle extends VerticleBase {
         if (ctx.get(RESERVED_SLOT) instanceof Runnable release) {
             release.run();
         }
-        if (future.isCompletedExceptionally()) {
-            // Joining the future itself would fill in a stack trace for every refusal.
-            final Throwable failure = future.handle((none, ex) -> ex).join();
-            refuse(ctx, error(ctx, Failures.cause(failure)));
-            return;
-        }
-        final Reply reply = future.join();
-        if (reply.download() != null) {
-            load.inFlight.incrementAndGet();
-            begin(ctx, reply.download());
-            return;
-        }
-        if (reply.replayed()) {
-            ctx.response().putHeader("Idempotent-Replayed", "true");
-        }
-        if (reply.serialised() == null) {
-            end(ctx, reply.status(), reply.retryAfterSeconds(), Json.text(reply.body()));
-        } else if (putHead(ctx, reply.status(), reply.retryAfterSeconds())) {
-            writeLarge(ctx, reply.serialised());
-        }
-    }
-
-    /** A pipelining connection gets no pause, because its cancels would wait behind each refusal. */
-    private void refuse(final RoutingContext ctx, final ApiError error) {
-        if (error == OrderAdmission.OVERLOAD.error()
-                && load.hasSpareConnections()
-                && !channelOf(ctx).inputAge().isPipelined()) {
-            refusals.send(ctx.request().connection(), () -> fail(ctx, error));
-        } else {
-            fail(ctx, error);
-        }
-    }
-
-    /** Reads the first chunk before sending headers, so that an early failure gives a normal error response. */
-    private void begin(final RoutingContext ctx, final Download download) {
-        next(ctx, download, text -> {
-            putRateLimit(ctx);
-            final HttpServerResponse response = ctx.response()
-                    .setChunked(true)
-                    .putHeader("Content-Type", "text/csv; charset=utf-8; header=present")
-                    .putHeader("Content-Disposition", "attachment; filename=\"" + download.fileName() + "\"");
-            if (ctx.request().method() == HttpMethod.HEAD) {
-                load.inFlight.decrementAndGet();
-                response.end();
-            } else {
-                write(ctx, download, text);
-            }
-        });
-    }
-
-    private void write(final RoutingContext ctx, final Download download, final String text) {
-        if (text == null) {
-            load.inFlight.decrementAndGet();
-            ctx.response().end();
-            return;
-        }
-        SlicedBody.write(ctx.response(), channelOf(ctx), text.getBytes(StandardCharsets.UTF_8))
-                .onSuccess(written -> next(ctx, download, following -> write(ctx, download, following)))
-                .onFailure(failure -> load.inFlight.decrementAndGet());
-    }
-
-    private void next(final RoutingContext ctx, final Download download, final Consumer<String> then) {
-        download.next()
-                .whenComplete((text, failure) -> context.runOnContext(done -> {
-                    if (failure == null) {
-                        then.accept(text);
-                        return;
-                    }
-                    load.inFlight.decrementAndGet();
-                    final ApiError error = error(ctx, Failures.cause(failure));
-                    if (ctx.response().headWritten()) {
-                        // Reset the response, so that a truncated file does not look complete.
-                        ctx.response().reset();
-                    } else {
-                        fail(ctx, error);
-                    }
-                }));
-    }
-
-    private ApiError error(final RoutingContext ctx, final Throwable failure) {
-        if (failure instanceof ApiException ex) {
-            return ex.error();
-        }
-        if (failure instanceof HttpException || failure instanceof IllegalArgumentException) {
-            LOGGER.debug("event=request_unreadable path={}", ctx.request().path(), failure);
-            return new ApiError(400, "MALFORMED_REQUEST", "the request cannot be read");
-        }
-        if (failure instanceof TimeoutException) {
-            return new ApiError(
-                    504, "IN_DOUBT", "no response in time: check GET /api/v1/orders before you send it again");
-        }
-        return internal(ctx, failure);
-    }
-
-    private static ApiError internal(final RoutingContext ctx, final Throwable failure) {
-        LOGGER.error("event=request_failed request_id={}", ctx.<String>get("request_id"), failure);
-        return new ApiError(500, "INTERNAL", "an internal error occurred: tell the operator the request_id");
-    }
-
-    private void fail(final RoutingContext ctx, final ApiError error) {
-        metrics.onReject(error.code());
-        final MountedApi mounted = ctx.get(MOUNTED_API);
-        if (mounted != null) {
-            final Reply refusal = mounted.refusal(error);
-            end(ctx, refusal.status(), refusal.retryAfterSeconds(), Json.text(refusal.body()));
-            return;
-        }
-        end(ctx, error.status(), error.retryAfterSeconds(), Json.text(error.toJson(ctx.get("request_id"))));
-    }
-
-    private void end(final RoutingContext ctx, final int status, final int retryAfterSeconds, final String body) {
-        if (putHead(ctx, status, retryAfterSeconds)) {
-            write(ctx, body);
-        }
-    }
-
-    /** Sets the status and its headers. Returns false if it is too late for a response. */
-    private boolean putHead(final RoutingContext ctx, final int status, final int retryAfterSeconds) {
-        final HttpServerResponse response = ctx.response();
-        if (response.ended() || response.closed()) {
-            return false;
-        }
-        putRateLimit(ctx);
-        if (retryAfterSeconds > 0) {
-            response.putHeader("Retry-After", Integer.toString(retryAfterSeconds));
-        }
-        if (status == 401) {
-            response.putHeader("WWW-Authenticate", "HMAC-SHA256");
-        }
-        response.setStatusCode(status);
-        if (LOGGER.isDebugEnabled()) {
-            LOGGER.debug(
-                    "event=request method={} path={} status={} request_id={}",
-                    ctx.request().method(),
-                    ctx.request().path(),
-                    status,
-                    ctx.<String>get("request_id"));
-        }
-        return true;
-    }
-
-    /** Adds the order rate limit headers, for the caller's account if it is known. */
-    private void putRateLimit(final RoutingContext ctx) {
-        final Long account = ctx.get(ApiRequest.ACCOUNT);
-        ResponseHeaders.putRateLimit(ctx.response(), rateLimit.left(account == null ? 0 : account));
-    }
-
-    /** Writes the body, except for HEAD requests, for which Vert.x would not suppress it over HTTP/2. */
-    private static void write(final RoutingContext ctx, final String body) {
-        if (ctx.request().method() == HttpMethod.HEAD) {
-            ctx.response()
-                    .putHeader("Content-Length", Integer.toString(body.getBytes(StandardCharsets.UTF_8).length))
-                    .end();
-        } else {
-            channelOf(ctx).track(ctx.response().end(body), body.length());
-        }
-    }
-
-    private static void writeLarge(final RoutingContext ctx, final byte[] body) {
-        final HttpServerResponse response = ctx.response().putHeader("Content-Length", Integer.toString(body.length));
-        if (ctx.request().method() == HttpMethod.HEAD) {
-            response.end();
-        } else {
-            SlicedBody.end(response, channelOf(ctx), body);
-        }
+        responses.send(ctx, future);
     }
 
     private static ClientChannel channelOf(final RoutingContext ctx) {

@@ -28,6 +28,7 @@ record LiveMarketData(Core core) {
     }
 
     CompletableFuture<JsonNode> day(final Request request) {
+        core.markets().hub().requireTickers();
         final String type = request.parameters().word("type");
         if (type != null && !type.equals("FULL") && !type.equals("MINI")) {
             throw ApiError.badRequest("INVALID_PARAMETER", "type must be FULL or MINI");
@@ -36,6 +37,7 @@ record LiveMarketData(Core core) {
     }
 
     CompletableFuture<JsonNode> price(final Request request) {
+        core.markets().hub().requireTickers();
         return each(request, LiveMarket::hasTicker, SpotMarketJson::price);
     }
 

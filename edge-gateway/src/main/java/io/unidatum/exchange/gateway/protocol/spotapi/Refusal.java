@@ -79,7 +79,8 @@ public record Refusal(int status, int code, String message, int retryAfterSecond
             case "INVALID_CREDENTIALS", "MISSING_CREDENTIALS" -> new Refusal(401, -2014, error.message(), 0);
             case "INVALID_API_KEY", "NOT_PERMITTED", "NOT_A_TEST_ACCOUNT" ->
                 new Refusal(401, -2015, error.message(), 0);
-            case "NOT_FOUND", "METHOD_NOT_ALLOWED" -> new Refusal(error.status(), -1020, error.message(), 0);
+            case "NOT_FOUND", "METHOD_NOT_ALLOWED", "TICKERS_OFF" ->
+                new Refusal(error.status(), -1020, error.message(), 0);
             case "SELF_TRADES_PREVENTED" -> badRequest(error, FILTER);
             case "INVALID_RESTRICTION" -> badRequest(error, -1145);
             case "NO_BINARY_ANSWERS" -> new Refusal(406, -1155, error.message(), 0);

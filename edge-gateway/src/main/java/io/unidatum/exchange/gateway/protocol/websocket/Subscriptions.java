@@ -213,6 +213,9 @@ public final class Subscriptions {
     private void subscribe(final WebSocketConnection connection, final ClientMessage message) {
         // Validate the whole request before subscribing to anything.
         final List<InstrumentInfo> wanted = instruments(message);
+        if (message.channels().contains(Channel.TICKER)) {
+            hub.requireTickers();
+        }
         final Set<WebSocketConnection.Key> keys =
                 new HashSet<>(connection.subscriptions().keySet());
         message.channels().stream()

@@ -3,9 +3,15 @@ WITH span AS (
   SELECT greatest(min(minute), date_trunc('day', now()) - interval '89 days') AS since,
     least(max(minute) + interval '1 minute', date_trunc('minute', now() - interval '5 seconds')) AS until
   FROM status_minutes HAVING min(minute) < date_trunc('minute', now() - interval '5 seconds')
-), services (service, measured_since) AS (
-  SELECT unnest(ARRAY['trading', 'market_data', 'funds']), since FROM span
-  UNION ALL SELECT 'log_in', greatest(first, since)
+), services (service, measured_since, unmeasured_minutes) AS (
+  SELECT 'trading', since, 0 FROM span
+  UNION ALL SELECT 'market_data', first,
+    (SELECT count(*) FROM status_minutes WHERE market_data IS NULL AND minute > first AND minute < until)
+  FROM span, LATERAL (
+    SELECT min(minute) AS first FROM status_minutes WHERE market_data IS NOT NULL AND minute >= since) market_data
+  WHERE first < until
+  UNION ALL SELECT 'funds', since, 0 FROM span
+  UNION ALL SELECT 'log_in', greatest(first, since), 0
   FROM span, (SELECT min(minute) AS first FROM status_minutes WHERE log_in IS NOT NULL) log_in WHERE first < until
 ), down AS (
   SELECT minute, service, bit_count(bits) AS seconds,
@@ -16,8 +22,8 @@ WITH span AS (
   FROM status_minutes,
     LATERAL (VALUES ('trading', trading), ('market_data', market_data), ('funds', funds), ('log_in', log_in))
       AS part (service, bits)
-  WHERE ((trading | market_data | funds) <> 0::bit(60) OR log_in <> 0::bit(60)) AND bits <> 0::bit(60)
-    AND minute >= (SELECT since FROM span) AND minute < (SELECT until FROM span)
+  WHERE ((trading | funds) <> 0::bit(60) OR market_data <> 0::bit(60) OR log_in <> 0::bit(60))
+    AND bits <> 0::bit(60) AND minute >= (SELECT since FROM span) AND minute < (SELECT until FROM span)
 ), daily AS (
   SELECT minute::date AS day, service, sum(seconds) AS seconds FROM down GROUP BY 1, 2
 ), outages AS (
@@ -27,6 +33,11 @@ WITH span AS (
 ), incidents AS (
   SELECT minute, min(began) AS began, max(ended) AS ended, json_object_agg(service, seconds) AS seconds
   FROM outages GROUP BY minute ORDER BY minute DESC LIMIT 200
+), leader_changes AS (
+  -- The first term that was recorded followed no known one.
+  SELECT * FROM status_leaders
+  WHERE seen_at > (SELECT min(seen_at) FROM status_leaders) AND seen_at >= date_trunc('day', now()) - interval '89 days'
+  ORDER BY seen_at DESC, term DESC LIMIT 200
 ), notes AS (
   SELECT note_id, written_at, (SELECT minute FROM incidents WHERE minute = incident) AS incident,
     json_build_object('id', note_id::text, 'time', utc_text(written_at), 'text', text) AS note
@@ -35,11 +46,12 @@ WITH span AS (
 SELECT json_build_object(
   'since', (SELECT utc_text(since) FROM span),
   'until', (SELECT utc_text(until) FROM span),
+  'market_data_since', (SELECT utc_text(measured_since) FROM services WHERE service = 'market_data'),
   'log_in_since', (SELECT utc_text(measured_since) FROM services WHERE service = 'log_in'),
   'uptime_percent', (
     SELECT json_object_agg(service, trim_scale(trunc(100 - 100 *
       (SELECT coalesce(sum(seconds), 0) FROM daily WHERE daily.service = services.service)
-      / extract(epoch FROM until - measured_since), 3)))
+      / (extract(epoch FROM until - measured_since) - 60 * unmeasured_minutes), 3)))
     FROM services, span WHERE until > since),
   'days', (
     SELECT coalesce(json_agg(json_build_object(
@@ -59,6 +71,10 @@ SELECT json_build_object(
       'notes', (SELECT coalesce(json_agg(note ORDER BY note_id DESC), '[]') FROM notes WHERE incident = minute))
       ORDER BY minute DESC), '[]')
     FROM incidents, span),
+  'leader_changes', (
+    SELECT coalesce(json_agg(json_build_object('time', utc_text(seen_at), 'term', term, 'leader', leader)
+      ORDER BY seen_at DESC, term DESC), '[]')
+    FROM leader_changes),
   'announcements', (
     SELECT coalesce(json_agg(note ORDER BY note_id DESC), '[]') FROM notes
     WHERE incident IS NULL AND written_at > now() - interval '14 days'))

@@ -90,6 +90,17 @@ class HistoryTest {
     }
 
     @Test
+    void shouldDateAStatementByTheLedgersPositionIfThatIsBeyondTheAwaitedEvent() {
+        final Statements statements = new Statements(history, Duration.ZERO);
+
+        final Statements.Period period = statements
+                .period(List.of(1001L), 0, Long.MAX_VALUE, WRITTEN - 10)
+                .join();
+
+        assertThat(period.sequence()).isGreaterThanOrEqualTo(WRITTEN);
+    }
+
+    @Test
     void shouldReadAnOrderWithTheFillsOfEitherRole() {
         final JsonNode order = history.order(1001, 10, NOW).join().toJson();
 

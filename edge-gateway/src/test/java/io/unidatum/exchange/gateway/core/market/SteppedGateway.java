@@ -33,7 +33,7 @@ final class SteppedGateway implements JournalSink, JournalHandler {
     SteppedGateway() {
         feed = new JournalFeed(
                 view, () -> hasCaughtUp, viewThread::add, new HubInbox(this::onBatch, hubLoop::add), () -> nowNs);
-        hub = new MarketHub(feed, this::build, () -> !hasCaughtUp);
+        hub = new MarketHub(feed, this::build, () -> !hasCaughtUp, true);
         view.books().listener(feed);
     }
 

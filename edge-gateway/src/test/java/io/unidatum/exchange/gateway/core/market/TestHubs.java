@@ -6,6 +6,6 @@ public final class TestHubs {
 
     /** Returns a hub that is never behind the journal, and offers neither level 3 nor large snapshots. */
     public static MarketHub withoutOrders() {
-        return new MarketHub(null, null, () -> false);
+        return new MarketHub(null, null, () -> false, true);
     }
 }

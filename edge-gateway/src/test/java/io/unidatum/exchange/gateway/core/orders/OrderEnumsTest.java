@@ -47,7 +47,7 @@ class OrderEnumsTest {
                 .toList();
 
         for (final String page :
-                List.of("docs/traders/matching.md", "docs/developers/rest-api.md", "docs/openapi.yaml")) {
+                List.of("docs/traders/orders.md", "docs/developers/rest-api.md", "docs/openapi.yaml")) {
             final String text = Files.readString(Path.of("..", page));
             assertThat(words).as(page).allMatch(word -> word.matcher(text).find());
         }

@@ -17,11 +17,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,8 @@ class StatusRecorderTest {
     private static final Set<Service> WITHOUT_LOG_IN = EnumSet.complementOf(EnumSet.of(Service.LOG_IN));
     private static final Instant START =
             Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(1).plusMinutes(5));
+
+    private static final Set<Service> ALONE = EnumSet.of(Service.TRADING, Service.FUNDS);
 
     private final String url = TestPostgres.shared().url(TestPostgres.shared().createDatabase());
     private final StatusRecords records = recordsOf(TestPostgres.USER);
@@ -119,6 +123,11 @@ class StatusRecorderTest {
         stop(gateway);
 
         assertThat(recordsOf("status_gateway").history().path("until").asText()).isEqualTo(at(60));
+        report(recordsOf("status_gateway"), 0, 0, 1);
+        assertThat(execute("SELECT count(*) FROM status_leaders")).isEqualTo("1");
+        final LeaderRecorder.Term term = new LeaderRecorder.Term(1, 1, START);
+        assertThatThrownBy(() -> recordsOf("status_reader").writeTerms(new ArrayDeque<>(List.of(term))))
+                .hasMessageContaining("only the gateways' role");
         assertThatThrownBy(() -> recordsOf("status_reader").write(1, new ArrayDeque<>(List.of("{}"))))
                 .hasMessageContaining("only the gateways' role");
     }
@@ -141,6 +150,114 @@ class StatusRecorderTest {
         assertThat(incidents(history)).containsExactly(at(400) + " " + at(430) + " {\"log_in\":30}");
         assertThat(history.at("/uptime_percent/log_in").asDouble()).isEqualTo(90);
         assertThat(history.at("/uptime_percent/trading").asDouble()).isEqualTo(100);
+    }
+
+    @Test
+    void shouldLeaveMarketDataOutOfTheHistoryOfAnExchangeWithoutAPublisher() throws SQLException {
+        final StatusRecorder alone = new StatusRecorder(records, metrics, ALONE);
+        see(alone, 0, 120, ALONE);
+        see(alone, 240, 300, ALONE);
+        stop(alone);
+
+        final JsonNode history = records.history();
+
+        assertThat(incidents(history)).containsExactly(at(120) + " " + at(240) + " {\"trading\":120,\"funds\":120}");
+        assertThat(history.path("uptime_percent").toString()).isEqualTo("{\"trading\":60,\"funds\":60}");
+        assertThat(history.get("market_data_since").isNull()).isTrue();
+    }
+
+    @Test
+    void shouldCountMarketDataOnlyWhileAPublisherIsConfigured() throws SQLException {
+        final StatusRecorder before = new StatusRecorder(records, metrics, ALONE);
+        final StatusRecorder after = new StatusRecorder(records, metrics, ALONE);
+        see(before, 0, 100, ALONE);
+        stop(before);
+        see(one, 100, 180, ALL);
+        see(one, 180, 210, ALONE);
+        see(one, 210, 240, ALL);
+        stop(one);
+        see(after, 240, 600, ALONE);
+        stop(after);
+
+        final JsonNode history = records.history();
+
+        assertThat(history.path("market_data_since").asText()).isEqualTo(at(120));
+        assertThat(incidents(history)).containsExactly(at(180) + " " + at(210) + " {\"market_data\":30}");
+        assertThat(history.at("/uptime_percent/market_data").asDouble()).isEqualTo(75);
+    }
+
+    @Test
+    void shouldListEachLeaderChangeOnceWithTheTimeOfItsFirstReport() throws SQLException {
+        report(records, 0, 0, 2);
+        assertThat(leaderChanges()).as("the first leader replaced none").isEmpty();
+
+        report(records, 102, 1, 0);
+        report(records, 103, 2, 1);
+        // A quicker gateway that writes later, a slower one, and one that starts much later.
+        report(records, 100, 1, 0);
+        report(records, 110, 1, 0);
+        report(records, 500, 2, 1);
+
+        assertThat(leaderChanges()).containsExactly(at(103) + " 2 1", at(100) + " 1 0");
+        final JsonNode answer = Json.object()
+                .put("time", at(600))
+                .<ObjectNode>set("services", Json.object())
+                .set("history", records.history());
+        assertThat(new ApiDescription().differences("GET", PublicStatus.PATH, 200, answer))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldListATermAgainThatRestoredNodesRepeat() throws SQLException {
+        report(records, 0, 4, 0);
+        report(records, 100, 5, 1);
+
+        report(records, 400, 4, 0);
+        report(records, 401, 4, 0);
+
+        assertThat(leaderChanges()).containsExactly(at(400) + " 4 0", at(100) + " 5 1");
+    }
+
+    @Test
+    void shouldKeepShortTermsWhilePostgresRefuses() throws SQLException {
+        final AtomicInteger second = new AtomicInteger();
+        final LeaderRecorder leaders = new LeaderRecorder(() -> START.plusSeconds(second.getAndIncrement()));
+        leaders.onLeader(0, 0);
+        leaders.onLeader(1, 1);
+        leaders.onLeader(2, 2);
+        execute("ALTER TABLE status_leaders RENAME TO away");
+        leaders.write(records);
+        execute("ALTER TABLE away RENAME TO status_leaders");
+
+        leaders.write(records);
+
+        assertThat(leaderChanges()).containsExactly(at(2) + " 2 2", at(1) + " 1 1");
+    }
+
+    @Test
+    void shouldListAChangeWhosePredecessorIsOlderThanTheHistory() throws SQLException {
+        final int day = 86_400;
+        report(records, -200 * day, 0, 0);
+        report(records, -100 * day, 1, 1);
+        report(records, 0, 2, 2);
+
+        assertThat(leaderChanges()).containsExactly(at(0) + " 2 2");
+        assertThat(execute("SELECT min(term) FROM status_leaders")).isEqualTo("1");
+    }
+
+    /** Reports a term as a gateway of its own would. */
+    private static void report(final StatusRecords to, final int second, final long term, final int leader) {
+        final LeaderRecorder gateway = new LeaderRecorder(InstantSource.fixed(START.plusSeconds(second)));
+        gateway.onLeader(term, leader);
+        gateway.write(to);
+    }
+
+    private List<String> leaderChanges() throws SQLException {
+        return records.history()
+                .path("leader_changes")
+                .valueStream()
+                .map(each -> each.path("time").asText() + " " + each.get("term") + " " + each.get("leader"))
+                .toList();
     }
 
     private StatusRecords recordsOf(final String user) {

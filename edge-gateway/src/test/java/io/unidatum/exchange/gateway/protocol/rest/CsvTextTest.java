@@ -2,7 +2,9 @@ package io.unidatum.exchange.gateway.protocol.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.time.ZoneId;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CsvTextTest {
@@ -24,5 +26,14 @@ class CsvTextTest {
                         + "\"a,\"\"b\"\"\",,DEC/USD,18446744073709551615\r\n"
                         + "2026-01-02 04:04:05.678,2026-01-02T03:04:05.678901Z,,\r\n");
         assertThat(csv.take()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepNamesAsTextAndLargeSumsAsNumbers() {
+        final CsvText csv = new CsvText(ZoneId.of("UTC"));
+        Stream.of("=A1", "007", "1e5", "1/2", "2026-01", "1INCH", null).forEach(csv::name);
+        csv.amount(BigInteger.TEN.pow(20).negate()).end();
+
+        assertThat(csv.take()).isEqualTo("'=A1,'007,'1e5,'1/2,'2026-01,1INCH,,-1000000000000\r\n");
     }
 }

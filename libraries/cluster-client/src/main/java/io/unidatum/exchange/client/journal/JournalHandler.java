@@ -34,7 +34,7 @@ public interface JournalHandler {
      *
      * @param lastSequence of the frame's last event.
      */
-    void onFrameEnd(long lastSequence, long position, long chainHash);
+    default void onFrameEnd(final long lastSequence, final long position, final long chainHash) {}
 
     /**
      * Whether the handler has no room for another frame. The reader asks before each one, and leaves it for a later
@@ -51,6 +51,12 @@ public interface JournalHandler {
     default JournalPoint storedPoint() {
         return JournalPoint.START;
     }
+
+    /**
+     * Called for each frame that has no event to deliver, while the reader searches for a start point without a
+     * position. If that point lies in a gap, the last call names the last event before the gap.
+     */
+    default void onPassedOver(final long lastSequence) {}
 
     /** Called where a restore or site takeover skipped sequence numbers that lost events may have used. */
     default void onGap(final long nextSequence) {}

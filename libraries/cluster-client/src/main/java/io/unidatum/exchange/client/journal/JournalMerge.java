@@ -69,6 +69,9 @@ final class JournalMerge {
         final long lastSequence = frame.lastSequence();
         if (!delivered.isPositionKnown()) {
             feed.set(lastSequence, endPosition, frame.chainHashAfter());
+            if (lastSequence <= delivered.sequence()) {
+                handler.onPassedOver(lastSequence);
+            }
             if (lastSequence >= delivered.sequence()) {
                 deliver(feed);
             }

@@ -152,8 +152,5 @@ class PackedFramesTest {
             calls.add("end " + lastSequence);
             commandEnds.add(lastSequence);
         }
-
-        @Override
-        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {}
     }
 }

@@ -13,11 +13,13 @@ import java.util.Optional;
 
 /** Redis connection settings. Read-only after parsing. */
 public final class RedisSettings extends SettingGroup {
+    private static final String NONE = "none";
+
     @Setting(
             name = "REDIS_HOST",
             label = "HOST",
             form = TextForm.HOST,
-            text = "Redis host. If set, `run` uses this server and starts none")
+            text = "Redis host. If set, `run` uses this server instead of starting one. `none`: no Redis")
     public String host = "127.0.0.1";
 
     @Setting(name = "REDIS_PORT", text = "Redis port")
@@ -76,11 +78,26 @@ public final class RedisSettings extends SettingGroup {
     private Path caFile;
 
     /**
+     * Whether the exchange uses Redis.
+     *
+     * @throws UserError if the settings both name Sentinels and say that there is no Redis.
+     */
+    public boolean isOn() {
+        if (NONE.equals(host) && sentinels != null) {
+            throw new UserError("REDIS_HOST=none contradicts REDIS_SENTINELS: remove one of them");
+        }
+        return !NONE.equals(host);
+    }
+
+    /**
      * Returns the address of the Redis server or its Sentinels, with the logins and TLS options.
      *
-     * @throws UserError if a user has no password.
+     * @throws UserError if there is no Redis, or a user has no password.
      */
     public RedisAddress address(final DataSettings data) {
+        if (!isOn()) {
+            throw new UserError("this exchange has no Redis: REDIS_HOST is none");
+        }
         return new RedisAddress(
                 sentinels == null ? List.of(host + ":" + port) : sentinels.all(),
                 sentinels == null ? "" : sentinelMaster,
@@ -88,6 +105,11 @@ public final class RedisSettings extends SettingGroup {
                 sentinels == null ? RedisAddress.Login.NONE : sentinelLogin(data),
                 tls || caFile != null,
                 data.resolveOrEmpty(caFile));
+    }
+
+    /** Returns the {@link #address}, or null if there is no Redis. */
+    public RedisAddress addressOrNull(final DataSettings data) {
+        return isOn() ? address(data) : null;
     }
 
     /** Returns the password from the setting or its file, or an empty string if there is none. */

@@ -121,11 +121,12 @@ public final class SettingSource implements IDefaultValueProvider {
     }
 
     private Optional<String> ofRunning(final CommandSpec command, final String name) {
-        CommandSpec top = command;
-        while (top.parent() != null && top.parent().parent() != null) {
-            top = top.parent();
+        for (CommandSpec each = command; each != null; each = each.parent()) {
+            if (each.userObject() instanceof UsesRunningSettings) {
+                return nonEmpty(running.get(name));
+            }
         }
-        return top.userObject() instanceof UsesRunningSettings ? nonEmpty(running.get(name)) : Optional.empty();
+        return Optional.empty();
     }
 
     private static Optional<String> nonEmpty(final String value) {

@@ -31,16 +31,8 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class DriverLoop implements AutoCloseable {
     /**
-     * Work count per wake-up (mostly bytes sent and received) above which more traffic is expected. A short pause then
-     * batches the packets, each of which would otherwise wake every process on its path.
-     */
-    private static final long BATCHING_THRESHOLD = DriverAgents.HEAVY_TRAFFIC;
-
-    private static final long BATCHING_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
-
-    /**
-     * Work count per wake-up above which a sender may be waiting for room in the receive window. A long pause would
-     * then limit the rate at which a reader catches up.
+     * Work count per wake-up (mostly bytes sent and received) above which a sender may be waiting for room in the
+     * receive window. A long pause would then limit the rate at which a reader catches up.
      */
     private static final long BACKLOG_THRESHOLD = 64 * 1024;
 
@@ -77,7 +69,7 @@ public final class DriverLoop implements AutoCloseable {
         this.group = group;
         this.restNs = restNs;
         idle = group.add(new SocketIdle(group, () -> pauseNs(this.restNs)));
-        idle.withTimersUpTo(WaitSchedule.NORMAL_WAIT_MS);
+        idle.withTimersUpTo(WaitSchedule.NORMAL_WAIT_MS).polling();
         pass = new DriverPass(group, idle);
         this.thread = threads.newThread(this::run);
         thread.setName(name);
@@ -176,6 +168,8 @@ public final class DriverLoop implements AutoCloseable {
                 Objects.requireNonNullElse(context.sendChannelEndpointSupplier(), WatchedSendEndpoint::new);
         return call(() -> {
             final MediaDriver driver = MediaDriver.launch(context.threadingMode(ThreadingMode.INVOKER)
+                    // Aeron's thread for name look-ups would otherwise poll a thousand times a second.
+                    .asyncExecutorIdleStrategy(group.newMember(waker -> pass.hasRecentRequest()))
                     .nanoClock(() -> group.driverTimeNs(System.nanoTime()))
                     .congestControlSupplier(LossWatch.supplier(pass::onLoss))
                     .receiveChannelEndpointSupplier((channel, dispatcher, status, ctx) -> ((WatchedReceiveEndpoint)
@@ -315,7 +309,7 @@ public final class DriverLoop implements AutoCloseable {
         workSinceRest += work;
         if (work > 0) {
             // After heavy work, a sender may be waiting to learn that its data has been read.
-            lightWorkNs = System.nanoTime() - (workSinceRest > BATCHING_THRESHOLD ? JUST_NOW_NS : 0);
+            lightWorkNs = System.nanoTime() - (workSinceRest > DriverAgents.HEAVY_TRAFFIC ? JUST_NOW_NS : 0);
         }
         if (workSinceRest > BACKLOG_THRESHOLD) {
             // Flow control opens the window on a timer.
@@ -327,8 +321,7 @@ public final class DriverLoop implements AutoCloseable {
     private long pauseNs(final long requestedNs) {
         final long work = workSinceRest;
         workSinceRest = 0;
-        final long pauseNs = Math.max(requestedNs, work > BATCHING_THRESHOLD ? BATCHING_PAUSE_NS : 0);
-        return work > BACKLOG_THRESHOLD ? Math.min(pauseNs, MAX_BACKLOG_PAUSE_NS) : pauseNs;
+        return work > BACKLOG_THRESHOLD ? Math.min(requestedNs, MAX_BACKLOG_PAUSE_NS) : requestedNs;
     }
 
     private int runTasks() {

@@ -23,6 +23,9 @@ final class DriverPass {
     /** After the pass that finds a gap, one more lets the conductor schedule a NAK, and another sends it. */
     private static final int REPAIR_PASSES = 2;
 
+    /** Covers the steps of a request, each of which may need a name to be looked up. */
+    private static final long REQUEST_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final WakeGroup group;
     private final SocketIdle idle;
     private DriverAgents driver;
@@ -35,6 +38,7 @@ final class DriverPass {
     private boolean hasSkippedAgents;
     private long agentsDueNs;
     private boolean hasKeepAlive;
+    private volatile long requestedNs = System.nanoTime();
 
     DriverPass(final WakeGroup group, final SocketIdle idle) {
         this.group = group;
@@ -53,6 +57,11 @@ final class DriverPass {
 
     void onPassedOn(final int bytes) {
         passedOnBytes += bytes;
+    }
+
+    /** Whether a client has just asked the driver to open or close a stream. Thread safe. */
+    boolean hasRecentRequest() {
+        return System.nanoTime() - requestedNs < REQUEST_NS;
     }
 
     void onLoss() {
@@ -95,6 +104,7 @@ final class DriverPass {
             if (driver.hasRequest()) {
                 // A client opens or closes a stream, in steps that wait for timers and for threads outside the group.
                 group.alert();
+                requestedNs = nowNs;
             }
             work += driver.conduct();
         }

@@ -24,7 +24,6 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     private int keepAliveWork;
     private boolean hasFoundPacket;
     private long selectedNs = System.nanoTime();
-    private long waitEndNs = selectedNs;
 
     SocketIdle(final WakeGroup group, final LongSupplier restNs) {
         super(group, restNs);
@@ -88,14 +87,14 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
         return !takeWakeUp() && hasFoundPacket;
     }
 
-    /** Returns when the last wait was to time out. */
-    long waitEndNs() {
-        return waitEndNs;
+    @Override
+    boolean hasInput() {
+        hasFoundPacket = selectNow() > 0;
+        return hasFoundPacket;
     }
 
     @Override
     void await(final long timeoutMs) {
-        waitEndNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         try {
             hasFoundPacket = selector.select(ON_SELECTED, timeoutMs) > 0;
             selectedNs = System.nanoTime();
@@ -129,10 +128,11 @@ final class SocketIdle extends WakingIdle implements AutoCloseable {
     }
 
     /** This may consume a signal, which is harmless: a signalled thread runs another cycle before it blocks. */
-    private void selectNow() {
+    private int selectNow() {
         try {
-            selector.selectNow(ON_SELECTED);
+            final int count = selector.selectNow(ON_SELECTED);
             selectedNs = System.nanoTime();
+            return count;
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

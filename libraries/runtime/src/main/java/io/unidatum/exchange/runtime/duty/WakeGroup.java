@@ -15,9 +15,13 @@ public final class WakeGroup {
     private static final long HURRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long ALERT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** About a round trip through the cluster with a fast disk. Beside a longer one, a wake-up matters little. */
+    static final long POLLING_NS = TimeUnit.MICROSECONDS.toNanos(400);
+
     private final long maxWaitMs;
     private volatile WakingIdle[] members = {};
     private volatile long hurriedUntilNs = System.nanoTime();
+    private volatile long pollingUntilNs = System.nanoTime();
     private volatile long alertUntilNs = System.nanoTime() + ALERT_NS;
 
     /** Creates a group whose threads check their timers at least every 10 ms while it is alert. */
@@ -58,6 +62,20 @@ public final class WakeGroup {
     /** Makes the threads poll after their work, and check their timers often, for the next 250 ms. */
     public void alert() {
         alertUntilNs = System.nanoTime() + ALERT_NS;
+    }
+
+    /** Lets the {@linkplain WakingIdle#polling polling members} stay awake briefly, because a reply is due. */
+    public void beginPolling(final long nowNs) {
+        pollingUntilNs = nowNs + POLLING_NS;
+    }
+
+    /** Lets the polling members sleep, because the reply has come or other work needs the cores. */
+    public void endPolling(final long nowNs) {
+        pollingUntilNs = nowNs;
+    }
+
+    boolean isPolling(final long nowNs) {
+        return nowNs - pollingUntilNs < 0;
     }
 
     boolean isAlert(final long nowNs) {

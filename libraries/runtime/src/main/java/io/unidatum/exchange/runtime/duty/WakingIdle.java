@@ -1,6 +1,7 @@
 package io.unidatum.exchange.runtime.duty;
 
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -23,13 +24,16 @@ public abstract class WakingIdle implements IdleStrategy {
 
     private BooleanSupplier sparesDriver = () -> false;
     private long timersMs = DEFAULT_TIMERS_MS;
+    private boolean mayPoll;
     private boolean hasWorked = true;
     private boolean wasWoken;
     private boolean mayRest;
     private boolean mayOthersWait;
     private long nextWaitLimitMs = Long.MAX_VALUE;
+    private long waitEndNs = System.nanoTime();
     private volatile boolean isWoken;
     private volatile boolean isWaiting;
+    private volatile boolean isPolling;
     private volatile boolean isInDutyCycle;
 
     /**
@@ -64,6 +68,20 @@ public abstract class WakingIdle implements IdleStrategy {
     public final WakingIdle withTimersUpTo(final long longestMs) {
         timersMs = longestMs;
         return this;
+    }
+
+    /**
+     * Makes this thread poll instead of sleeping after {@link WakeGroup#beginPolling}. Must be called before the thread
+     * starts.
+     */
+    public final WakingIdle polling() {
+        mayPoll = true;
+        return this;
+    }
+
+    /** Whether there is input that sends no signal, but would end a wait. */
+    boolean hasInput() {
+        return false;
     }
 
     /** Blocks until signalled or until the timeout expires. */
@@ -117,7 +135,7 @@ public abstract class WakingIdle implements IdleStrategy {
         VarHandle.fullFence();
         if (!isWoken) {
             isWoken = true;
-            if (isWaiting) {
+            if (isWaiting && !isPolling) {
                 signal();
             }
         }
@@ -140,6 +158,11 @@ public abstract class WakingIdle implements IdleStrategy {
         final boolean result = wasWoken;
         wasWoken = false;
         return result;
+    }
+
+    /** Returns when the last wait was to time out. */
+    final long waitEndNs() {
+        return waitEndNs;
     }
 
     final void alertGroup() {
@@ -195,8 +218,27 @@ public abstract class WakingIdle implements IdleStrategy {
         }
         final long timeoutMs = Math.min(timeoutMs(nowNs), nextWaitLimitMs);
         nextWaitLimitMs = Long.MAX_VALUE;
-        await(timeoutMs);
+        waitEndNs = nowNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        if (!mayPoll || !poll()) {
+            await(timeoutMs);
+        }
         schedule.onWait(nowNs, System.nanoTime(), timeoutMs);
+    }
+
+    /** Returns whether work has come. The thread yields, because the one that it waits for may need its core. */
+    private boolean poll() {
+        if (!group.isPolling(System.nanoTime())) {
+            return false;
+        }
+        isPolling = true;
+        boolean hasWork;
+        do {
+            Thread.yield();
+            hasWork = hasInput() || isWoken;
+        } while (!hasWork && group.isPolling(System.nanoTime()));
+        isPolling = false;
+        // A waker that has seen the thread polling has sent no signal.
+        return hasWork || isWoken;
     }
 
     /** The caller runs a duty cycle next, which sees the work of everyone who has woken this thread so far. */

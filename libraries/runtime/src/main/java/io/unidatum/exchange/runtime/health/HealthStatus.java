@@ -24,6 +24,11 @@ public enum HealthStatus {
         return isUp ? UP : DEGRADED;
     }
 
+    /** Returns this status for a gauge, or null for a part that does not exist and so is neither up nor down. */
+    public HealthStatus ifConfigured() {
+        return this == NOT_CONFIGURED ? null : this;
+    }
+
     @JsonCreator
     public static HealthStatus parse(final String name) {
         return Stream.of(values())

@@ -88,6 +88,7 @@ public record NodeHealth(
             int snapshotsKept,
             long floorSequence,
             long floorPosition,
+            long journalHeldBytes,
             long journalStart,
             Long logStart,
             Long diskUsedBytes,

@@ -10,7 +10,11 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +118,13 @@ public final class BoundedHttpClient {
         final Context context = new Context(PATIENT_TIMEOUT, maxBytes);
         context.connectTimeout = PATIENT_CONNECT_TIMEOUT;
         return new BoundedHttpClient(context);
+    }
+
+    /** Reads a PEM file for {@link Context#trusted}. */
+    public static List<Certificate> certificates(final Path file) throws IOException, CertificateException {
+        try (InputStream pem = Files.newInputStream(file)) {
+            return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(pem));
+        }
     }
 
     /** Whether a call failed because nothing listens at the address or there is no such host, and not by a timeout. */

@@ -75,7 +75,8 @@ final class CallInFlight extends EventListener {
                     .tag(CallInFlight.class, this)
                     .header("Accept-Encoding", "identity");
             request.headers.forEach(builder::header);
-            return (request.body == null ? builder : builder.post(RequestBody.create(request.body))).build();
+            return builder.method(request.method, request.body == null ? null : RequestBody.create(request.body))
+                    .build();
         } catch (final IllegalArgumentException ex) {
             throw new ConnectException("invalid URL or header");
         }

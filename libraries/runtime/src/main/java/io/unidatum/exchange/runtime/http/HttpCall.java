@@ -10,6 +10,7 @@ import java.util.Optional;
 /** A request for a {@link BoundedHttpClient}. It must not be changed once it has been sent. */
 public final class HttpCall {
     final Map<String, String> headers = new LinkedHashMap<>();
+    final String method;
     final byte[] body;
     Duration connectTimeout;
     InetAddress address;
@@ -17,17 +18,22 @@ public final class HttpCall {
     private final String url;
     private Duration timeout;
 
-    private HttpCall(final String url, final byte[] body) {
+    private HttpCall(final String method, final String url, final byte[] body) {
+        this.method = method;
         this.url = url;
         this.body = body;
     }
 
     public static HttpCall get(final String url) {
-        return new HttpCall(url, null);
+        return new HttpCall("GET", url, null);
+    }
+
+    public static HttpCall delete(final String url) {
+        return new HttpCall("DELETE", url, null);
     }
 
     public static HttpCall post(final String url, final byte[] body) {
-        return new HttpCall(url, body);
+        return new HttpCall("POST", url, body);
     }
 
     public static HttpCall postJson(final String url, final String json) {

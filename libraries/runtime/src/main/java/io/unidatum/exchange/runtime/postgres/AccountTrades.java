@@ -30,9 +30,13 @@ public final class AccountTrades {
             markets AS (SELECT * FROM traded WHERE head >= $from AND head < $before$markets)
             """;
 
-    private static final String STEP_UP = ">= (CASE WHEN m.head < $from THEN m.market ELSE m.market + 1 END, $from)";
-    private static final String STEP_DOWN =
-            "< (CASE WHEN m.head >= $before THEN m.market ELSE m.market - 1 END, $before)";
+    private static final String NEXT_UP = "CASE WHEN m.head < $from THEN m.market ELSE m.market + 1 END";
+    private static final String NEXT_DOWN = "CASE WHEN m.head >= $before THEN m.market ELSE m.market - 1 END";
+
+    /** These move on to a wanted market by binary search. They are null after the last one, which ends the walk. */
+    private static final String WANTED_UP = "($wanted)[width_bucket(" + NEXT_UP + " - 1, $wanted) + 1]";
+
+    private static final String WANTED_DOWN = "($wanted)[width_bucket(" + NEXT_DOWN + ", $wanted)]";
 
     private static final String OF_MARKET = """
             FROM $source WHERE $role_account = m.account AND instrument_id = m.market
@@ -68,7 +72,10 @@ public final class AccountTrades {
     private String fromId = "0";
     private String beforeId = Long.toString(Long.MAX_VALUE);
     private PartitionRange partitions = PartitionRange.ALL;
-    private String markets = "";
+
+    /** Null for all. */
+    private String markets;
+
     private String condition = "";
 
     /** The part that an account has in a trade. */
@@ -106,6 +113,11 @@ public final class AccountTrades {
         return new AccountTrades(array(accounts));
     }
 
+    /** Selects the trades of the accounts in an SQL array. */
+    public static AccountTrades ofArray(final String accounts) {
+        return new AccountTrades(accounts);
+    }
+
     /** Reads from a view that has some of the rows of {@code trades}. */
     public AccountTrades from(final String view) {
         source = view;
@@ -132,7 +144,12 @@ public final class AccountTrades {
 
     /** Keeps the trades of some markets. */
     public AccountTrades inMarkets(final Collection<Long> ids) {
-        markets = " AND market = ANY (" + array(ids) + ")";
+        return inMarkets(array(ids.stream().sorted().toList()));
+    }
+
+    /** Keeps the trades of the markets in an SQL array of type {@code bigint[]}, which must be sorted. */
+    public AccountTrades inMarkets(final String sortedIds) {
+        markets = sortedIds;
         return this;
     }
 
@@ -192,7 +209,7 @@ public final class AccountTrades {
     }
 
     private String filledIn(final String template, final Role role, final boolean oldestFirst) {
-        return template.replace("$step", oldestFirst ? STEP_UP : STEP_DOWN)
+        return template.replace("$step", step(oldestFirst))
                 .replace("$start", oldestFirst ? "-1::bigint" : Long.toString(Long.MAX_VALUE))
                 .replace("$way", oldestFirst ? "ASC" : "DESC")
                 .replace("$order", oldestFirst ? "NULLS FIRST" : "DESC NULLS LAST")
@@ -201,9 +218,16 @@ public final class AccountTrades {
                 .replace("$from", fromId)
                 .replace("$before", beforeId)
                 .replace("$partitions", partitions.condition("traded_at"))
-                .replace("$markets", markets)
+                .replace("$markets", markets == null ? "" : " AND market = ANY (" + markets + ")")
                 .replace("$condition", condition)
                 .replace("$role", role.prefix);
+    }
+
+    private String step(final boolean oldestFirst) {
+        final String market = markets == null
+                ? (oldestFirst ? NEXT_UP : NEXT_DOWN)
+                : (oldestFirst ? WANTED_UP : WANTED_DOWN).replace("$wanted", markets);
+        return oldestFirst ? ">= (" + market + ", $from)" : "< (" + market + ", $before)";
     }
 
     private static String array(final Collection<Long> ids) {

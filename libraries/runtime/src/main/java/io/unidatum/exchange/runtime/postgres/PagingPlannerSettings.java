@@ -18,6 +18,8 @@ public final class PagingPlannerSettings {
     public static final String SETTINGS = "SET plan_cache_mode = force_custom_plan; SET enable_bitmapscan = off;"
             + " SET enable_sort = off; SET enable_incremental_sort = off; SET jit = off";
 
+    private static final String SET_PLAN_MODE = "SELECT set_config('plan_cache_mode', ?, ?)";
+
     private PagingPlannerSettings() {}
 
     /** Queries that read pages. */
@@ -25,6 +27,24 @@ public final class PagingPlannerSettings {
     public interface Reader<T> {
         /** Runs the queries. */
         T read() throws SQLException;
+    }
+
+    /** Undoes a change of the settings. */
+    @FunctionalInterface
+    public interface Change extends AutoCloseable {
+        @Override
+        void close() throws SQLException;
+    }
+
+    /**
+     * Lets a connection that has these settings keep one plan for all parameters of a query. Planning a partition takes
+     * many times as long as finding that it has no wanted row. Such a plan cannot depend on the parameters, so the
+     * query must force its indexes, and name its partitions with {@link PartitionRange#condition}.
+     */
+    public static Change keepPlans(final Connection connection) throws SQLException {
+        final boolean isLocal = !connection.getAutoCommit();
+        Sql.execute(connection, SET_PLAN_MODE, "force_generic_plan", isLocal);
+        return () -> Sql.execute(connection, SET_PLAN_MODE, "force_custom_plan", isLocal);
     }
 
     /**

@@ -20,6 +20,7 @@ import org.postgresql.util.PSQLWarning;
  */
 public final class Sql {
     private static final String TRANSACTION_RESOLUTION_UNKNOWN = "08007";
+    private static final int STREAMED_ROWS = 1_000;
 
     private Sql() {}
 
@@ -74,12 +75,18 @@ public final class Sql {
     public static void each(
             final Connection connection, final String sql, final RowConsumer consumer, final Object... values)
             throws SQLException {
-        try (PreparedStatement statement = prepare(connection, sql, values);
-                ResultSet row = statement.executeQuery()) {
-            requireReplicated(statement.getWarnings());
-            while (row.next()) {
-                consumer.accept(row);
-            }
+        try (PreparedStatement statement = prepare(connection, sql, values)) {
+            read(statement, consumer);
+        }
+    }
+
+    /** Works like {@link #each}, but holds few rows in memory. The connection must not be in auto-commit mode. */
+    public static void stream(
+            final Connection connection, final String sql, final RowConsumer consumer, final Object... values)
+            throws SQLException {
+        try (PreparedStatement statement = prepare(connection, sql, values)) {
+            statement.setFetchSize(STREAMED_ROWS);
+            read(statement, consumer);
         }
     }
 
@@ -129,6 +136,15 @@ public final class Sql {
                     && "SyncRepWaitForLSN".equals(notice.getServerErrorMessage().getRoutine())) {
                 throw new SQLException(
                         "the commit may not have reached a standby", TRANSACTION_RESOLUTION_UNKNOWN, warning);
+            }
+        }
+    }
+
+    private static void read(final PreparedStatement statement, final RowConsumer consumer) throws SQLException {
+        try (ResultSet row = statement.executeQuery()) {
+            requireReplicated(statement.getWarnings());
+            while (row.next()) {
+                consumer.accept(row);
             }
         }
     }

@@ -1,7 +1,9 @@
 package io.unidatum.exchange.runtime.duty;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
@@ -11,6 +13,7 @@ class WakingIdleTest {
     private final WakeGroup group = new WakeGroup();
     private int signals;
     private int waits;
+    private Runnable onPoll;
 
     @Test
     void shouldBeSignalledOnceForEachWait() {
@@ -77,6 +80,42 @@ class WakingIdleTest {
         assertThat(signals).isOne();
     }
 
+    @Test
+    void shouldSeeAWakeUpWithoutASignalWhileItPolls() {
+        group.beginPolling(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+        final WakingIdle idle = member(waker -> true).polling();
+        onPoll = idle::wake;
+
+        idle.idle(0);
+
+        assertThat(waits).isZero();
+        assertThat(signals).isZero();
+    }
+
+    @Test
+    void shouldSleepAndNeedASignalOncePollingHasEnded() {
+        group.beginPolling(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+        final WakingIdle idle = member(waker -> true).polling();
+        onPoll = () -> group.endPolling(System.nanoTime());
+
+        idle.idle(0);
+        idle.wake();
+
+        assertThat(waits).isOne();
+        assertThat(signals).isOne();
+    }
+
+    @Test
+    void shouldNotPollAtRestOrUnlessChosen() {
+        onPoll = () -> fail("it has polled");
+
+        member(waker -> true).polling().idle(0);
+        group.beginPolling(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+        member(waker -> true).idle(0);
+
+        assertThat(waits).isEqualTo(2);
+    }
+
     private WakingIdle sleeper(final Predicate<IdleStrategy> wakers) {
         final WakingIdle idle = member(wakers);
         idle.idle(0);
@@ -88,6 +127,12 @@ class WakingIdleTest {
             @Override
             void await(final long timeoutMs) {
                 waits++;
+            }
+
+            @Override
+            boolean hasInput() {
+                onPoll.run();
+                return false;
             }
 
             @Override

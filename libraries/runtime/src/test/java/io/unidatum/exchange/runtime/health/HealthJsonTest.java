@@ -27,8 +27,8 @@ class HealthJsonTest {
              "clockSkewMs":20,"clock":"WRONG","snapshots":21,"snapshotPauseMs":0.5,"longestSnapshotPauseMs":1.0,
              "snapshotInProgress":true,"snapshotAgeSeconds":22,"snapshotPosition":23,"snapshotSequence":24,
              "snapshotHash":"0b","encodingVersion":9,"knownEncodingVersion":10,"snapshotAgeMs":25,"snapshotsKept":26,
-             "floorSequence":27,"floorPosition":28,"journalStart":29,"logStart":30,"diskUsedBytes":31,
-             "diskLimitBytes":32,"diskScarce":true,"snapshotRoom":false,"orderEntrySuspended":true,
+             "floorSequence":27,"floorPosition":28,"journalHeldBytes":35,"journalStart":29,"logStart":30,
+             "diskUsedBytes":31,"diskLimitBytes":32,"diskScarce":true,"snapshotRoom":false,"orderEntrySuspended":true,
              "damagedFile":"0.rec","damaged":true,"snapshotMismatches":2,"factsAgeMs":33,"restoredSequence":34}""";
 
     private static final String LEDGER = """

@@ -127,16 +127,78 @@ class TraderSchemaTest {
         assertMakesAMarket(97_002, folder.resolve("venv/bin/python").toString(), EXAMPLES + "maker.py");
     }
 
+    @Test
+    void shouldMakeTwoMarketsInJava() throws IOException, InterruptedException {
+        final long account = 97_003;
+        final String[] quotes = {
+            "buy 5 at 99.9", "buy 5 at 99.8", "buy 5 at 99.7",
+            "sell 5 at 100.1", "sell 5 at 100.2", "sell 5 at 100.3",
+            "buy 0.1 at 2999.9", "buy 0.1 at 2999.8", "buy 0.1 at 2999.7",
+            "sell 0.1 at 3000.1", "sell 0.1 at 3000.2", "sell 0.1 at 3000.3"
+        };
+        final String[] nearItsLimit = Stream.of(quotes)
+                .filter(quote -> !quote.equals("buy 5 at 99.7"))
+                .toArray(String[]::new);
+        final Path output = folder.resolve("maker.txt");
+        final Process maker = withKey(account, process(output, "sh", "-c", "exec " + javaMakerOfManual()))
+                .start();
+        try {
+            await().atMost(2, TimeUnit.MINUTES)
+                    .until(() -> !maker.isAlive() || !openOrders(account).isEmpty());
+            awaitOrders(account, output, quotes);
+
+            take("sell", "2", "99.9");
+            awaitOrders(account, output, quotes);
+
+            take("sell", "10", "99.8");
+            await().untilAsserted(() -> assertThat(output).content().contains("DEC97/USD protection has fired"));
+            awaitOrders(account, output, nearItsLimit);
+
+            maker.destroy();
+            assertThat(maker.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(openOrders(account)).isEmpty();
+        } finally {
+            maker.destroyForcibly().waitFor();
+        }
+
+        assertThat(Files.readAllLines(output))
+                .filteredOn(line -> line.contains(" fill: "))
+                .map(line -> line.replaceFirst("fee [-.\\d]+, ", ""))
+                .containsExactly(
+                        "DEC97/USD fill: BUY 2 at 99.9, position 2",
+                        "DEC97/USD fill: BUY 5 at 99.9, position 7",
+                        "DEC97/USD fill: BUY 5 at 99.8, position 12");
+        assertThat(orders(account, "cancelled").findValuesAsText("cancel_reason"))
+                .contains("maker_protection");
+    }
+
+    /** Returns the manual's command for this sandbox, and links to the folders that it names. */
+    private String javaMakerOfManual() throws IOException {
+        for (final String name : List.of("docs", "trader-client")) {
+            Files.createSymbolicLink(folder.resolve(name), Repository.file(name).toAbsolutePath());
+        }
+        final String page = Files.readString(Repository.file("docs/developers/binary-api.md"));
+        return commandsOf(page, "A market maker")
+                .replace("java --add-opens", "java -XX:TieredStopAtLevel=1 --add-opens")
+                .replace(
+                        "localhost 8100", "127.0.0.1 " + SANDBOX.sharedGateway().binaryPort())
+                .replace("/USD", "97/USD");
+    }
+
+    private static ProcessBuilder withKey(final long account, final ProcessBuilder builder) {
+        final long key = SANDBOX.exchange().createApiKey(account, true, true);
+        builder.environment().put("EXCHANGE_KEY", Long.toString(key));
+        builder.environment().put("EXCHANGE_SECRET", HexFormat.of().formatHex(RestClient.secretOf(key, 1)));
+        return builder;
+    }
+
     private void assertMakesAMarket(final long account, final String... program)
             throws IOException, InterruptedException {
-        final long key = SANDBOX.exchange().createApiKey(account, true, true);
         final Path output = folder.resolve("maker.txt");
         try (NewerGateway gateway = new NewerGateway(SANDBOX.sharedGateway().binaryPort())) {
-            final ProcessBuilder builder = process(output, program);
+            final ProcessBuilder builder = withKey(account, process(output, program));
             builder.command()
                     .addAll(List.of("127.0.0.1", Integer.toString(gateway.port()), "DEC97/USD", "99", "101", "5"));
-            builder.environment().put("EXCHANGE_KEY", Long.toString(key));
-            builder.environment().put("EXCHANGE_SECRET", HexFormat.of().formatHex(RestClient.secretOf(key, 1)));
             final Process maker = builder.start();
             try {
                 awaitOrders(account, output, "buy 5 at 99", "sell 5 at 101");
@@ -253,9 +315,12 @@ class TraderSchemaTest {
         return Integer.parseInt(found("<sbe:message name=\"" + name + "\" id=\"(\\d+)\"", schema));
     }
 
-    /** Returns the first block of shell commands below a heading of the schemas page. */
     private static String commandsOfManual(final String heading) {
-        final String page = SANDBOX.rest().get("/docs/schemas.md").http().body();
+        return commandsOf(SANDBOX.rest().get("/docs/schemas.md").http().body(), heading);
+    }
+
+    /** Returns the first block of shell commands below a heading. */
+    private static String commandsOf(final String page, final String heading) {
         return found("(?s)# " + Pattern.quote(heading) + "\n.*?```sh\n(.*?)```", page);
     }
 

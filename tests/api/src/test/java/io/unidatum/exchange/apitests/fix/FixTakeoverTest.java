@@ -35,6 +35,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -65,6 +67,13 @@ class FixTakeoverTest {
     private static EdgeGateway steady;
     private static GatewayProcess one;
     private static GatewayProcess other;
+
+    /** Only a gateway's log tells why it has ended a session, and the folder is deleted after the run. */
+    @RegisterExtension
+    final TestExecutionExceptionHandler logs = (context, failure) -> {
+        failure.addSuppressed(new AssertionError(one.warnings() + other.warnings()));
+        throw failure;
+    };
 
     @BeforeAll
     static void start() throws IOException {
@@ -277,9 +286,7 @@ class FixTakeoverTest {
      * disconnected from the cluster.
      */
     private static void assertRightlyRefused(final Message refusal, final LocalDateTime sent) throws FieldNotFound {
-        assertThat(FixTrader.text(refusal, 58))
-                .as(() -> one.warnings() + other.warnings())
-                .containsAnyOf("arrived too late", "was not sent");
+        assertThat(FixTrader.text(refusal, 58)).containsAnyOf("arrived too late", "was not sent");
         if (FixTrader.text(refusal, 58).contains("arrived too late")) {
             final LocalDateTime refused = refusal.getHeader().getUtcTimeStamp(52);
             assertThat(Duration.between(sent, refused)).isGreaterThan(Duration.ofMillis(RequestTime.DEFAULT_WINDOW_MS));

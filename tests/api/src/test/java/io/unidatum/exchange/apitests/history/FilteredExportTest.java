@@ -8,10 +8,17 @@ import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.fixtures.postgres.Checkpoints;
 import io.unidatum.exchange.gateway.EdgeGateway;
 import io.unidatum.exchange.testing.Slow;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a filtered export of several pages, which skips history, has the lines of the unfiltered one. */
@@ -26,7 +33,7 @@ class FilteredExportTest {
             {"from_account":"1001","to_account":"%s","asset":"USD","amount":"5"}""";
 
     @Test
-    void shouldHaveTheSameLinesAndBalancesAsTheWholeFile() throws SQLException {
+    void shouldHaveTheSameLinesAndBalancesAsTheWholeFile() throws SQLException, IOException, InterruptedException {
         try (Exchange exchange = Exchange.launch(1);
                 Books books = new Books(exchange);
                 EdgeGateway gateway = books.gateway();
@@ -43,7 +50,29 @@ class FilteredExportTest {
             }
             assertFiltered(rest.as(1001), "fills.csv?firm=true", "side", "buy");
             assertFiltered(rest.as(1001), "fills.csv?symbol=DEC-USD", "side", "sell");
+            for (final HttpClient.Version version : HttpClient.Version.values()) {
+                assertCompressed(gateway, version, "statement.csv?balances=true&kind=transfer");
+            }
         }
+    }
+
+    /** A selective filter makes the first chunk short, whatever the size of the file. */
+    private static void assertCompressed(final EdgeGateway gateway, final HttpClient.Version version, final String file)
+            throws IOException, InterruptedException {
+        final HttpClient http = HttpClient.newBuilder().version(version).build();
+        final HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + gateway.restPort() + ACCOUNT + file))
+                .header("X-Test-Account", "1001");
+
+        final HttpResponse<byte[]> plain = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        final HttpResponse<byte[]> zipped =
+                http.send(request.header("Accept-Encoding", "gzip").build(), HttpResponse.BodyHandlers.ofByteArray());
+
+        assertThat(zipped.statusCode()).isEqualTo(200);
+        assertThat(zipped.headers().firstValue("Content-Encoding"))
+                .as(version.name())
+                .hasValue("gzip");
+        assertThat(new GZIPInputStream(new ByteArrayInputStream(zipped.body()))).hasBinaryContent(plain.body());
     }
 
     /** Returns the sequence of the last event. */

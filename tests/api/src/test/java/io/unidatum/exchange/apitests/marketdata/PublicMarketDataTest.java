@@ -293,6 +293,55 @@ class PublicMarketDataTest {
     }
 
     @Test
+    void shouldRefuseOnlyTickersInEveryProtocolWhereNoPublisherIsConfigured() throws IOException {
+        final String cause = "no market data publisher";
+        try (EdgeGateway alone = SANDBOX.exchange().startGateway(ctx -> {
+                    ctx.firstTestAccount = SANDBOX.firstAccount();
+                    ctx.binary.port = 0;
+                    ctx.neighbours.feeds = List.of();
+                });
+                RawBinaryClient binary = new RawBinaryClient(awaitBooks(alone).binaryPort());
+                WsClient own = WsClient.connect(alone.webSocketPort());
+                WsClient spot = WsClient.connect(alone.webSocketPort(), "/stream")) {
+            final RestClient client = SANDBOX.rest(alone);
+            for (final String path :
+                    List.of("market/ETH27-USD/ticker", "market/tickers", "coingecko/tickers", "coinmarketcap/ticker")) {
+                final RestClient.Response refused = client.get("/api/v1/" + path);
+                assertThat(refused.status() + " " + refused.code()).as(path).isEqualTo("404 TICKERS_OFF");
+                assertThat(refused.json().at("/error/message").asText()).contains(cause);
+            }
+            for (final String path : List.of("24hr", "price?symbol=ETH27USD")) {
+                assertThat(client.get("/api/v3/ticker/" + path).json().toString())
+                        .contains("-1020", cause);
+            }
+            assertThat(client.get("/api/v3/ticker/bookTicker?symbol=ETH27USD").status())
+                    .isEqualTo(200);
+            assertThat(client.get("/api/v1/market/ETH27-USD/orderbook").json().has("stale"))
+                    .isFalse();
+
+            own.send("{\"type\":\"subscribe\",\"symbol\":\"ETH27/USD\",\"channel\":\"ticker\"}");
+            assertThat(own.next("error").toString()).contains("TICKERS_OFF", cause);
+            own.send("{\"type\":\"subscribe\",\"channel\":\"account\"}").next("subscribed");
+            final String orderId = client.order("buy", "1", "1").text("order_id");
+            final JsonNode event = own.next(each -> each.path("event").asText().equals("order"));
+            assertThat(event.at("/order/order_id").asText()).isEqualTo(orderId);
+            client.delete("/api/v1/orders/" + orderId);
+
+            for (final String stream : List.of("eth27usd@ticker", "!miniTicker@arr")) {
+                spot.send("{\"method\":\"SUBSCRIBE\",\"id\":1,\"params\":[\"" + stream + "\"]}");
+                assertThat(spot.next().at("/error/msg").asText()).contains(cause);
+            }
+            spot.send("{\"method\":\"SUBSCRIBE\",\"id\":2,\"params\":[\"eth27usd@bookTicker\"]}");
+            assertThat(spot.next().has("result")).isTrue();
+
+            assertThat(result(binary.write(subscribe(SYMBOL, DataChannel.TICKER, 0))))
+                    .isEqualTo(SubscriptionResult.UNKNOWN_CHANNEL);
+            assertThat(result(binary.write(subscribe(SYMBOL, DataChannel.TRADES, 0))))
+                    .isEqualTo(SubscriptionResult.SUBSCRIBED);
+        }
+    }
+
+    @Test
     void shouldExplainInvalidSubscriptionsWithAReason() throws IOException {
         try (RawBinaryClient client = new RawBinaryClient(gateway.binaryPort())) {
             assertThat(result(client.write(subscribe("NO/SUCH", DataChannel.TRADES, 0))))
@@ -390,6 +439,14 @@ class PublicMarketDataTest {
         for (int i = 0; i < Exchange.ACCOUNTS; i++) {
             rest.as(SANDBOX.firstAccount() + i).delete("/api/v1/orders?symbol=ETH27-USD");
         }
+    }
+
+    /** The fixture's own test of readiness waits for tickers. */
+    private static EdgeGateway awaitBooks(final EdgeGateway started) {
+        final RestClient client = SANDBOX.rest(started);
+        await().until(() -> client.get("/health").status() == 200
+                && client.get("/api/v1/market/ETH27-USD/orderbook").status() == 200);
+        return started;
     }
 
     private static byte[] subscribe(final String symbol, final DataChannel channel, final int depth) {

@@ -69,7 +69,10 @@ class AccountSafetyOverRestTest {
         assertThat(results.get(5).at("/error/code").asText()).isEqualTo("UNKNOWN_FIELD");
         assertThat(results.get(6).get("orders")).hasSize(2);
 
-        final JsonNode again = once.post("/api/v1/orders/batch", batch).json().get("results");
+        final Response repeated = once.post("/api/v1/orders/batch", batch);
+        assertThat(response.header("Idempotent-Replayed")).isNull();
+        assertThat(repeated.header("Idempotent-Replayed")).isEqualTo("true");
+        final JsonNode again = repeated.json().get("results");
         assertThat(again.get(0).at("/order/order_id")).isEqualTo(results.get(0).at("/order/order_id"));
         assertThat(again.get(0).get("replayed").asBoolean()).isTrue();
         assertThat(trader.get("/api/v1/orders?status=open").json().get("orders"))

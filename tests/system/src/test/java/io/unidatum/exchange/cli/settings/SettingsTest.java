@@ -225,6 +225,9 @@ class SettingsTest {
         "gateway, CORS_ORIGINS=* ENABLE_TEST_ACCOUNTS=true",
         "gateway, FIX_TLS_KEY_FILE=key.pem",
         "gateway, API_MASTER_SECRET=geheim",
+        "gateway, MARKET_DATA_FEED=none MARKET_DATA_STATUS=127.0.0.1:1",
+        "gateway, MARKET_DATA_STATUS=none",
+        "gateway, REDIS_HOST=none REDIS_SENTINELS=127.0.0.1:1",
         "accounts, MAIL_SERVER=user:geheim@host",
         "vault, VAULT_SECRET=geheim",
         "decoin-gate, DECOIN_GATE_PORT=9 DECOIN_GATE_STATUS_PORT=9"
@@ -308,7 +311,8 @@ class SettingsTest {
     void shouldNameACommandForEverySetting() {
         final SettingTable table = SettingTable.of(ExchangeCommand.commandLine(SettingSource.load(Map.of())));
 
-        assertThat(table.markdown()).contains("### Administration\nUsed by: admin.", "| desk, status, monitor |");
+        assertThat(table.markdown())
+                .contains("### Administration\nUsed by: admin.", "| desk, status, monitor, drill |");
         assertThat(table.entries())
                 .allSatisfy(entry -> assertThat(entry.commands()).isNotEmpty());
     }

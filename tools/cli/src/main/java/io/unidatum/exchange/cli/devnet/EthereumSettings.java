@@ -10,9 +10,14 @@ public final class EthereumSettings extends SettingGroup {
             name = "ANVIL",
             text = "Program of the development Ethereum node, which `run` starts if it is there, test accounts are "
                     + "on and NETWORKS_FILE is not set; not set: anvil on the PATH, "
-                    + "unless the data folder began without it")
+                    + "unless the data folder began without it; `none`: no node")
     public Path program;
 
     @Setting(name = "ETHEREUM_DEVNET_PORT", text = "Port of the development Ethereum node")
     public int port = 11_545;
+
+    /** Whether the operator has asked for an exchange without the development node. */
+    public boolean isOff() {
+        return Path.of("none").equals(program);
+    }
 }

@@ -167,10 +167,12 @@ public final class ReplayCommand extends BaseCommand implements UsesRunningSetti
 
     /** Waits for market data to catch up. It lags the responses, so an earlier read could predate the cancels. */
     private static void awaitMarketData(final VertxRestDriver rest, final long deadlineNs) {
-        final long wanted = rest.call(RestRequest.get("/health", 0))
-                .body()
-                .at("/components/gateway/read_model/sequence")
-                .asLong();
+        final JsonNode components =
+                rest.call(RestRequest.get("/health", 0)).body().path("components");
+        if (components.at("/market_data/status").asText().equals("NOT_CONFIGURED")) {
+            return;
+        }
+        final long wanted = components.at("/gateway/read_model/sequence").asLong();
         while (rest.call(RestRequest.get("/health", 0))
                         .body()
                         .at("/components/market_data/feed_sequence")

@@ -9,6 +9,7 @@ import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.ProcessNames;
 import io.unidatum.exchange.cli.running.RequiredPorts;
 import io.unidatum.exchange.cli.settings.InstanceSettings;
+import io.unidatum.exchange.cli.settings.OptionalEndpoints;
 import io.unidatum.exchange.cli.settings.PostgresSettings;
 import io.unidatum.exchange.gateway.protocol.binary.BinaryContext;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixContext;
@@ -76,7 +77,7 @@ final class LocalExchange {
         // Fall back to a free port, so that scripts that run several exchanges need not set ACCOUNTS_PORT.
         this.accountsPort = port("ACCOUNTS_PORT", options.accounts.get().port);
         // Anyone can mint funds on the development node, so it is used only with test accounts.
-        this.ethereum = given.isGiven("NETWORKS_FILE") || !testAccounts()
+        this.ethereum = given.isGiven("NETWORKS_FILE") || !testAccounts() || options.ethereum.isOff()
                 ? Optional.empty()
                 : LocalEthereum.find(
                         options.ethereum,
@@ -119,6 +120,15 @@ final class LocalExchange {
 
     boolean ownRedis() {
         return !given.isGiven("REDIS_HOST") && !given.isGiven("REDIS_SENTINELS");
+    }
+
+    /** Returns the number of market data publishers to start. */
+    int publishers() {
+        return options.gateway.hasPublishers() ? options.copies.marketDataPublishers : 0;
+    }
+
+    boolean ownAccounts() {
+        return !given.isGiven("ACCOUNTS_STATUS") || !options.gateway.accounts().isEmpty();
     }
 
     boolean ownDevnet() {
@@ -224,14 +234,16 @@ final class LocalExchange {
                 fixPorts(copy).forEach(port -> check.tcp(bound, port, "FIX_PORT"));
             }
         }
-        for (int copy = 0; copy < options.copies.marketDataPublishers; copy++) {
+        for (int copy = 0; copy < publishers(); copy++) {
             check.udp(bound, options.marketData.get().feedPort + copy, "MARKET_DATA_PORT")
                     .tcp(bound, options.marketData.get().statusPort + copy, "MARKET_DATA_STATUS_PORT");
         }
         for (int copy = 0; copy < options.copies.ledgers; copy++) {
             check.tcp(bound, options.ledger.adapter.statusPort + copy, "LEDGER_STATUS_PORT");
         }
-        check.tcp(bound, accountsPort, "ACCOUNTS_PORT");
+        if (ownAccounts()) {
+            check.tcp(bound, accountsPort, "ACCOUNTS_PORT");
+        }
         ethereum.ifPresent(node -> check.tcp(bound, node.port(), "ETHEREUM_DEVNET_PORT"));
         if (ownVault) {
             check.tcp(bound, vaultPort, "VAULT_PORT");
@@ -329,7 +341,7 @@ final class LocalExchange {
             }
             specs.add(gateway);
         }
-        for (int copy = 0; copy < options.copies.marketDataPublishers; copy++) {
+        for (int copy = 0; copy < publishers(); copy++) {
             final String status = marketDataStatus(copy);
             specs.add(copy(
                     ProcessNames.MARKET_DATA,
@@ -348,9 +360,11 @@ final class LocalExchange {
                     () -> Health.of(status).ok(),
                     "LEDGER_STATUS_PORT"));
         }
-        final String people = host + ":" + accountsPort;
-        specs.add(component(ProcessNames.ACCOUNTS, STOP_FIRST, ProcessNames.ACCOUNTS, () -> Health.of(people)
-                .ok()));
+        if (ownAccounts()) {
+            final String people = host + ":" + accountsPort;
+            specs.add(component(ProcessNames.ACCOUNTS, STOP_FIRST, ProcessNames.ACCOUNTS, () -> Health.of(people)
+                    .ok()));
+        }
         if (ownVault) {
             final String vault = host + ":" + vaultPort;
             specs.add(component(ProcessNames.VAULT, STOP_CONSUMERS, ProcessNames.VAULT, () -> Health.of(vault)
@@ -453,7 +467,7 @@ final class LocalExchange {
         unlessGiven(values, "SNAPSHOT_ON_STOP_S", Integer.toString(snapshotSeconds));
         unlessGiven(values, "POSTGRES_HOST", host);
         unlessGiven(values, "REDIS_HOST", host);
-        final int publishers = options.copies.marketDataPublishers;
+        final int publishers = publishers();
         unlessGiven(values, "MARKET_DATA_FEED", endpoints(options.marketData.get().feedPort, publishers));
         unlessGiven(values, "MARKET_DATA_STATUS", endpoints(options.marketData.get().statusPort, publishers));
         unlessGiven(values, "LEDGER_STATUS", endpoints(options.ledger.adapter.statusPort, options.copies.ledgers));
@@ -491,7 +505,7 @@ final class LocalExchange {
     }
 
     private String endpoints(final int firstPort, final int copies) {
-        return String.join(",", each(copies, copy -> host + ":" + (firstPort + copy)));
+        return new OptionalEndpoints(each(copies, copy -> host + ":" + (firstPort + copy))).toString();
     }
 
     private void unlessGiven(final Map<String, String> values, final String name, final String value) {

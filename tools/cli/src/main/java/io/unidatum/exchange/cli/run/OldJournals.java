@@ -62,7 +62,4 @@ final class OldJournals implements JournalHandler {
             final int version) {
         hasChange |= CHANGES_OF_PERMISSIONS.contains(templateId);
     }
-
-    @Override
-    public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {}
 }

@@ -169,7 +169,10 @@ public final class RunCommand extends BaseCommand implements ReportsSettings {
         if (options.gateway.ctx.simulatedTraders && (exchange.isTls() || options.firstSite.isSet())) {
             throw new UserError("SIMULATED_TRADERS=true works neither with a TLS certificate nor at a second site");
         }
-        final List<String> processes = new ArrayList<>(List.of("node", "gateway", "ledger", "accounts"));
+        final List<String> processes = new ArrayList<>(List.of("node", "gateway", "ledger"));
+        if (exchange.ownAccounts()) {
+            processes.add("accounts");
+        }
         if (exchange.ownVault()) {
             processes.add("vault");
         }

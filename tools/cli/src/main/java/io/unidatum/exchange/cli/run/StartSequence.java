@@ -285,10 +285,12 @@ final class StartSequence {
      * queried.
      */
     private void warnOfCapacity() {
-        final List<ProcessReport> readers = List.of(
-                ProcessReport.fetch(ProcessNames.GATEWAY, exchange.gatewayStatus(0)),
-                ProcessReport.fetch(ProcessNames.MARKET_DATA, exchange.marketDataStatus(0)),
-                ProcessReport.fetch(ProcessNames.LEDGER, exchange.ledgerStatus(0)));
+        final List<ProcessReport> readers = new ArrayList<>();
+        readers.add(ProcessReport.fetch(ProcessNames.GATEWAY, exchange.gatewayStatus(0)));
+        if (exchange.publishers() > 0) {
+            readers.add(ProcessReport.fetch(ProcessNames.MARKET_DATA, exchange.marketDataStatus(0)));
+        }
+        readers.add(ProcessReport.fetch(ProcessNames.LEDGER, exchange.ledgerStatus(0)));
         CapacityWarnings.of(ProcessReport.ofNodes(exchange.members()), readers).forEach(console::line);
     }
 
@@ -297,7 +299,7 @@ final class StartSequence {
         health.components().ifPresent(components -> {
             for (final String name : GatewayHealth.Components.NAMES) {
                 final GatewayHealth.Condition condition = components.condition(name);
-                if (condition.status() != HealthStatus.UP) {
+                if (condition.status() != HealthStatus.UP && condition.status() != HealthStatus.NOT_CONFIGURED) {
                     names.add(name + " is " + condition.status() + " " + Objects.toString(condition.problem(), ""));
                 }
             }

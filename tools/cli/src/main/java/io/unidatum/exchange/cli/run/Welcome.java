@@ -156,7 +156,7 @@ final class Welcome {
                                 ? "REDIS_PASSWORD"
                                 : options.data.resolve(options.redis.passwordFile))
                         + ")"
-                : options.redis.address(options.data) + "  (yours)";
+                : options.redis.isOn() ? options.redis.address(options.data) + "  (yours)" : "none";
     }
 
     private String decoin() {
@@ -169,7 +169,7 @@ final class Welcome {
         if (options.networks.file != null) {
             return options.networks.file + "  (yours)";
         }
-        return exchange.testAccounts()
+        return exchange.testAccounts() && !options.ethereum.isOff()
                 ? "no node: npm install -g " + EthereumDevnet.PACKAGE + ", then start with a new data folder"
                 : "no node";
     }

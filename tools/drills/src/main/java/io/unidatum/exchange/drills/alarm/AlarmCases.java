@@ -55,6 +55,6 @@ public final class AlarmCases {
                 List.of(DiskCases.slowJournals()),
                 List.of(WorkerCases.starvedReadModel()),
                 List.of(SnapshotCases.differingState()),
-                List.of(EdgeCases.smallHeap()));
+                List.of(EdgeCases.smallHeap(), DiskCases.idleConsumer()));
     }
 }

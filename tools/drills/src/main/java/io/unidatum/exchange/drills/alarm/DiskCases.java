@@ -39,6 +39,20 @@ final class DiskCases {
                 .needs(AlarmTestExchange.Need.DISKS);
     }
 
+    /** The short margin stays, so that only the runbook's step can end the alert. */
+    static AlarmCase idleConsumer() {
+        return AlarmCase.when(
+                        "a registered consumer never acknowledges, and the retention margin is a minute",
+                        target -> {
+                            target.operate(0, "admin", "consumer", "idle", "--register");
+                            target.operate(0, "admin", "retention", "--margin=1m");
+                        },
+                        "ConsumerHoldsJournal")
+                .follow(
+                        "remove it with `exchange admin consumer NAME --forget`",
+                        target -> target.operate(0, "admin", "consumer", "idle", "--forget"));
+    }
+
     /** Slows two of the three nodes, so that every commit waits for a slow disk regardless of the leader. */
     static AlarmCase lateWrites() {
         return AlarmCase.when(

@@ -221,15 +221,15 @@ public final class RunningExchange implements AutoCloseable {
             // Stop the exchange if the drill is terminated early.
             Runtime.getRuntime().addShutdownHook(new Thread(launcher::destroy));
         });
-        final long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_S);
-        Await.until("the exchange is ready", Duration.ofSeconds(START_TIMEOUT_S), () -> {
-            if (!launcher.isAlive()) {
-                throw new IllegalStateException("the launcher ended: " + consoleText());
-            }
-            return consoleText().contains("The exchange is ready");
-        });
-        if (System.nanoTime() > deadline) {
-            throw new IllegalStateException("not ready in time: " + consoleText());
+        try {
+            Await.until("the exchange is ready", Duration.ofSeconds(START_TIMEOUT_S), () -> {
+                if (!launcher.isAlive()) {
+                    throw new IllegalStateException("the launcher ended");
+                }
+                return consoleText().contains("The exchange is ready");
+            });
+        } catch (final IllegalStateException ex) {
+            throw new IllegalStateException(ex.getMessage() + ": " + consoleText(), ex);
         }
     }
 
@@ -294,8 +294,7 @@ public final class RunningExchange implements AutoCloseable {
             final String text = Files.readString(output);
             Files.delete(output);
             if (process.exitValue() != expectedExit) {
-                throw new IllegalStateException(
-                        String.join(" ", arguments) + " ended with " + process.exitValue() + ": " + text);
+                throw new CommandFailure(String.join(" ", arguments), process.exitValue(), text);
             }
             return text;
         });

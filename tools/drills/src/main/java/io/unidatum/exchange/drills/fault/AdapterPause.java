@@ -5,7 +5,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.Processes;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

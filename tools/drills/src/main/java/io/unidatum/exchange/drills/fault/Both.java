@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.fault;
 
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 
 /** Combines two concurrent faults. The first is both injected and healed first. */
 public record Both(Fault first, Fault second) implements Fault {

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.fault;
 
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 
 /** A single-use fault that can be injected into a running exchange and then healed. Not thread safe. */
 public interface Fault {

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import io.unidatum.exchange.client.binary.BinaryClient;
 import io.unidatum.exchange.client.binary.BinaryClientContext;
 import io.unidatum.exchange.client.binary.BinaryClientStatus;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.concurrent.TimeUnit;
 
 /**

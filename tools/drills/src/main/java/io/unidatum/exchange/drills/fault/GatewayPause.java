@@ -2,9 +2,9 @@ package io.unidatum.exchange.drills.fault;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 
 /**

@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.judge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

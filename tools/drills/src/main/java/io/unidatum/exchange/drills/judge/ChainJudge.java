@@ -8,6 +8,7 @@ import io.unidatum.exchange.drills.load.ChainLoad;
 import io.unidatum.exchange.drills.load.ChainLoad.Transfer;
 import io.unidatum.exchange.drills.load.DepositTarget;
 import io.unidatum.exchange.drills.load.NonStandardDeposits;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -43,7 +44,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
     public void judge(final ChainLoad load, final long sequence, final Verdict verdict)
             throws SQLException, IOException {
         judgeTransactions(load, CREDITED + sequence, verdict);
-        verdict.check("wallets = ledger + reserve - costs", reconciled(line -> true));
+        reconcile(line -> true, verdict);
     }
 
     /** Also compares all credits with the chain's balances, and checks that withdrawals were never paused. */
@@ -63,9 +64,7 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         verdict.check("credits match the chain's balances (" + targets.size() + ")", wrong);
         verdict.check("the solvent exchange has never paused withdrawals", pauses());
         // A rebasing token produces a legitimate surplus.
-        verdict.check(
-                "wallets = ledger + reserve - costs",
-                reconciled(line -> !line.contains(NonStandardDeposits.Token.REBASES.name())));
+        reconcile(line -> !line.contains(NonStandardDeposits.Token.REBASES.name()), verdict);
     }
 
     private List<String> miscredited(
@@ -139,14 +138,11 @@ public record ChainJudge(RunningExchange exchange, EthereumDevnet node, Duration
         return wrong;
     }
 
-    private List<String> reconciled(final Predicate<String> mustBeExact) {
-        try {
-            return exchange.run(0, "reconcile")
-                    .lines()
-                    .filter(line -> line.contains("surplus") && mustBeExact.test(line))
-                    .toList();
-        } catch (final IllegalStateException ex) {
-            return List.of(ex.getMessage());
-        }
+    private void reconcile(final Predicate<String> mustBeExact, final Verdict verdict) {
+        new ReconciliationJudge(exchange)
+                .judge(
+                        "wallets = ledger + reserve - costs",
+                        mustBeExact.and(line -> line.contains("surplus")),
+                        verdict);
     }
 }

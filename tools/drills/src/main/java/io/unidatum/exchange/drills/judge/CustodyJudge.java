@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,16 +45,8 @@ public final class CustodyJudge {
         }
         final long failed = database.number("SELECT count(*) FROM settlement_transfers WHERE state = 'failed'");
         verdict.check("custody on chain equals the records and the ledger (" + failed + " transfers failed)", wrong);
-        verdict.check("the reconciliation of state machine, ledger and chain is clean", reconcile());
-    }
-
-    private List<String> reconcile() {
-        try {
-            exchange.run(0, "reconcile");
-            return List.of();
-        } catch (final IllegalStateException ex) {
-            return List.of(ex.getMessage());
-        }
+        new ReconciliationJudge(exchange)
+                .judge("the reconciliation of state machine, ledger and chain is clean", verdict);
     }
 
     /** Returns the active adapter's health; standbys do not report settlement. */

@@ -1,6 +1,7 @@
 package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.exchange.Await;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

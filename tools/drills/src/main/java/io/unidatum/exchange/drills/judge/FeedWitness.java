@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.drills.exchange.RedisCommands;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.stream.WsConnection;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -11,6 +11,7 @@ import io.unidatum.exchange.drills.journal.Balance;
 import io.unidatum.exchange.drills.journal.JournalReplay;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,6 +5,8 @@ import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.Outcome;
 import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.linearizability.AccountSearch;
+import io.unidatum.exchange.drills.linearizability.SearchResult;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -68,19 +70,31 @@ public final class HistoryJudge {
                 verdict.doubled(found.size());
             }
         }
-        final List<AccountSearch.Result> results =
-                AccountSearch.run(operations, journal, witness.effects(), MAX_STEPS, SEARCH);
-        verdict.check(
-                "each account's history is linearizable (" + results.size() + " accounts, "
-                        + results.stream()
-                                .mapToLong(result -> result.finding().steps())
-                                .sum()
-                        + " steps of search)",
-                results.stream()
-                        .filter(result -> !result.finding().isLinearizable())
-                        .map(AccountSearch.Result::explanation)
-                        .toList());
+        verdict.counted();
+        judgeSearches(AccountSearch.run(operations, journal, witness.effects(), MAX_STEPS, SEARCH), verdict);
         return witness;
+    }
+
+    private static void judgeSearches(final List<AccountSearch.Result> results, final Verdict verdict) {
+        final long steps =
+                results.stream().mapToLong(result -> result.finding().steps()).sum();
+        final String name = "each account's history is linearizable (" + results.size() + " accounts, " + steps
+                + " steps of search)";
+        final List<String> wrong = explanations(results, SearchResult.Verdict.NOT_LINEARIZABLE);
+        final List<String> undecided = explanations(results, SearchResult.Verdict.UNDECIDED);
+        if (wrong.isEmpty() && !undecided.isEmpty()) {
+            verdict.unknown(name, String.join("; ", undecided));
+        } else {
+            verdict.check(name, wrong);
+        }
+    }
+
+    private static List<String> explanations(
+            final List<AccountSearch.Result> results, final SearchResult.Verdict finding) {
+        return results.stream()
+                .filter(result -> result.finding().verdict() == finding)
+                .map(AccountSearch.Result::explanation)
+                .toList();
     }
 
     private static String count(final Violation.Kind kind, final List<Operation> operations) {

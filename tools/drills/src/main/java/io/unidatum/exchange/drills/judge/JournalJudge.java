@@ -4,6 +4,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.journal.JournalEvent;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

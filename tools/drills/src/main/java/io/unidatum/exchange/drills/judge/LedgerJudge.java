@@ -6,6 +6,7 @@ import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.journal.JournalEvent;
 import io.unidatum.exchange.drills.journal.JournalReplay;
 import io.unidatum.exchange.drills.journal.ReplayedOrder;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.unidatum.exchange.drills.judge;
 
 import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 import java.util.stream.IntStream;
 

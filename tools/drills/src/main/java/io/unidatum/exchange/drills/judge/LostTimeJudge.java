@@ -4,6 +4,7 @@ import io.unidatum.exchange.drills.history.Operation;
 import io.unidatum.exchange.drills.history.SeenTrade;
 import io.unidatum.exchange.drills.journal.Journal;
 import io.unidatum.exchange.drills.journal.JournalEvent;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

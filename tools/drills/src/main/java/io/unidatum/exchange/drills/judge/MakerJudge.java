@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.journal.JournalEvent;
 import io.unidatum.exchange.drills.journal.JournalReplay;
 import io.unidatum.exchange.drills.journal.JournaledCommand;
 import io.unidatum.exchange.drills.load.MakerRecord;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

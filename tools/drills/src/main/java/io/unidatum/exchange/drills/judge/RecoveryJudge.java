@@ -4,6 +4,7 @@ import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.Pauses;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.protocol.EncodingVersions;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import io.unidatum.exchange.sbe.common.OrderStatus;
 import java.sql.SQLException;
 import java.time.Duration;

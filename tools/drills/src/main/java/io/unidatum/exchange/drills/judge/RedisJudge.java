@@ -8,6 +8,7 @@ import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.journal.JournalReplay;
 import io.unidatum.exchange.drills.journal.ReplayedOrder;
 import io.unidatum.exchange.protocol.Decimal8;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.unidatum.exchange.drills.history.SeenOrder;
 import java.util.List;
 
 /**
- * The sequential specification of an account's orders, following docs/traders/matching.md. Balances are omitted,
+ * The sequential specification of an account's orders, following docs/traders/orders.md. Balances are omitted,
  * because modelling holds and fees would duplicate the engine; {@code judge.Witness} checks them against the journal.
  */
 final class AccountSpecification implements Specification<AccountState, AccountStep> {

@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.history.Invocation;
 import io.unidatum.exchange.drills.history.Kind;
 import io.unidatum.exchange.drills.history.RecordedResponse;
 import io.unidatum.exchange.drills.history.SeenOrder;
+import io.unidatum.exchange.runtime.verdict.Acknowledgements;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;

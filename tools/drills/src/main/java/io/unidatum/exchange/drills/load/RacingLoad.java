@@ -5,6 +5,7 @@ import io.unidatum.exchange.drills.exchange.Await;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.drills.history.HistoryRecorder;
 import io.unidatum.exchange.runtime.Unchecked;
+import io.unidatum.exchange.runtime.verdict.Acknowledgements;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.mishap;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.unidatum.exchange.drills.probe;
 
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 
 /** One function of the exchange, as a customer uses it. */

@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.probe;
 
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.client.binary.GatewayAddress;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
@@ -82,7 +82,7 @@ final class Clients {
             Offer.audit("trader", trader, verdict);
             Offer.audit("broker", broker, verdict);
         } catch (final IOException ex) {
-            verdict.check("the exchange's records can be read", false, ex.toString());
+            verdict.unknown("the exchange's records can be read", ex.toString());
         }
         return verdict;
     }

@@ -2,7 +2,7 @@ package io.unidatum.exchange.drills.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.anvil.EthereumDevnet;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package io.unidatum.exchange.drills.probe;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.driver.RestResponse;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.drills.probe;
 
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.math.BigDecimal;

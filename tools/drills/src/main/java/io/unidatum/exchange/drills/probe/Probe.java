@@ -1,7 +1,8 @@
 package io.unidatum.exchange.drills.probe;
 
 import io.unidatum.exchange.drills.exchange.Await;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ final class Probe {
         for (final ActivityLoop loop : clients.loops()) {
             report.append(figure("completed." + loop.name(), loop.meter().successes(), "operations"));
         }
-        report.append(figure("violations", verdict.violations().size(), "violations"));
+        report.append(figure("violations", DrillConsole.text(verdict.violationCount()), "violations"));
         if (!verdict.isClean()) {
             throw new IllegalStateException("the audit has failed:\n" + report);
         }
@@ -100,7 +101,7 @@ final class Probe {
         }
     }
 
-    private static String figure(final String name, final long value, final String unit) {
+    private static String figure(final String name, final Object value, final String unit) {
         return "FIGURE probe." + name + " " + value + " " + unit + "\n";
     }
 }

@@ -2,8 +2,8 @@ package io.unidatum.exchange.drills.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class FeedJudgeTest {
 
         judge.judge(9, verdict);
 
-        assertThat(verdict.violations()).isEmpty();
+        assertThat(verdict.problems()).isEmpty();
     }
 
     @Test
@@ -50,7 +51,7 @@ class FeedJudgeTest {
 
         judge.judge(9, verdict);
 
-        assertThat(verdict.violations()).containsExactly("the second received the book up to 7, it is at 9");
+        assertThat(verdict.problems()).containsExactly("the second received the book up to 7, it is at 9");
     }
 
     @Test
@@ -67,7 +68,7 @@ class FeedJudgeTest {
         snapshot(second, 8);
         judge.judge(8, verdict);
 
-        assertThat(verdict.violations()).containsExactly("the second was sent no update after the last fault");
+        assertThat(verdict.problems()).containsExactly("the second was sent no update after the last fault");
     }
 
     @Test
@@ -80,7 +81,7 @@ class FeedJudgeTest {
 
         judge.judge(6, verdict);
 
-        assertThat(verdict.violations()).containsExactly("the second received the book up to -1, it is at 6");
+        assertThat(verdict.problems()).containsExactly("the second received the book up to -1, it is at 6");
     }
 
     @Test
@@ -93,7 +94,7 @@ class FeedJudgeTest {
 
         judge.judge(7, verdict);
 
-        assertThat(verdict.violations())
+        assertThat(verdict.problems())
                 .containsExactly(
                         "the first: an update follows 6, the last one ended at 5",
                         "the second: an update follows 5, the last one ended at 7");

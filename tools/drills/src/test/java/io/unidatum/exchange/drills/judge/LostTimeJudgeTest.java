@@ -3,6 +3,7 @@ package io.unidatum.exchange.drills.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.drills.journal.Journal;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,14 +47,16 @@ class LostTimeJudgeTest {
     void shouldFindAnOrderThatIsNotNamed() {
         judge(run.lastSequence(), LIST.replace("order_id=1 ", "order_id=7 "));
 
-        assertThat(verdict.lost()).isEqualTo(1);
+        verdict.counted();
+        assertThat(verdict.lost()).hasValue(1);
     }
 
     @Test
     void shouldFindATradeThatIsNotNamed() {
         judge(run.lastSequence(), LIST.replace("trade_id=2 ", "trade_id=7 "));
 
-        assertThat(verdict.lost()).isEqualTo(1);
+        verdict.counted();
+        assertThat(verdict.lost()).hasValue(1);
     }
 
     @Test
@@ -62,7 +65,8 @@ class LostTimeJudgeTest {
 
         judge(run.lastSequence(), LIST);
 
-        assertThat(verdict.lost()).isEqualTo(1);
+        verdict.counted();
+        assertThat(verdict.lost()).hasValue(1);
     }
 
     private LostTimeJudge.Result judge(final long stored, final String list) {

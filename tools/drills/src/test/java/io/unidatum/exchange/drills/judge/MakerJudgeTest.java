@@ -12,6 +12,7 @@ import io.unidatum.exchange.drills.load.MakerRecord.Gap;
 import io.unidatum.exchange.drills.load.MakerRecord.Quote;
 import io.unidatum.exchange.drills.load.MakerRecord.Round;
 import io.unidatum.exchange.drills.load.MakerRecord.View;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,7 @@ class MakerJudgeTest {
         final Verdict verdict = new Verdict();
         MakerJudge.judge(
                 new MakerRecord(MAKER, 1, views, fills, gaps, rounds, problems), new Journal(journal, ""), verdict);
-        return verdict.violations();
+        return verdict.problems();
     }
 
     private static JournaledCommand command(final JournalEvent... events) {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.simulator.world;
 
+import com.sun.nio.file.ExtendedOpenOption;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -13,6 +14,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.util.Arrays;
 import java.util.Set;
 import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
@@ -90,9 +92,13 @@ public final class Disks {
         return mapping;
     }
 
+    /** Ignores direct I/O, which would only slow the run: a direct write too can be lost until it is flushed. */
     @Replaces(FileChannel.class)
     public static FileChannel open(final Path path, final OpenOption... options) throws IOException {
-        return noted(FileChannel.open(path, options), path);
+        final OpenOption[] cached = Arrays.stream(options)
+                .filter(option -> option != ExtendedOpenOption.DIRECT)
+                .toArray(OpenOption[]::new);
+        return noted(FileChannel.open(path, cached), path);
     }
 
     @Replaces(FileChannel.class)

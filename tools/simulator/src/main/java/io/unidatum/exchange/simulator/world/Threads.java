@@ -94,9 +94,14 @@ public final class Threads {
         scheduler().sleep(TimeUnit.MILLISECONDS.toNanos(durationMs));
     }
 
+    /** Blocks even at the end of a duty cycle, because a thread that polls there waits for time to pass. */
     @Replaces(Thread.class)
     public static void yield() {
+        final Fiber self = scheduler().current();
+        final boolean isCycleOver = self.isCycleOver;
+        self.isCycleOver = false;
         scheduler().sleep(YIELD_NS);
+        self.isCycleOver = isCycleOver;
     }
 
     @Replaces(Thread.class)

@@ -50,7 +50,7 @@ class CsvFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             1234.5          | 1234.5
             1.234,50 €      | 1234.5
             EUR +1'234.50   | 1234.5

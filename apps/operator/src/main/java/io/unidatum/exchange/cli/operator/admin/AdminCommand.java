@@ -25,6 +25,7 @@ import io.unidatum.exchange.cli.operator.admin.markets.CreateInstrumentAction;
 import io.unidatum.exchange.cli.operator.admin.markets.InstrumentTermsAction;
 import io.unidatum.exchange.cli.operator.admin.markets.ListingActions;
 import io.unidatum.exchange.cli.operator.admin.markets.StatusActions;
+import io.unidatum.exchange.cli.operator.admin.report.ReportCommand;
 import io.unidatum.exchange.cli.operator.admin.withdrawals.ChecksAction;
 import io.unidatum.exchange.cli.operator.admin.withdrawals.EndWithdrawalAction;
 import io.unidatum.exchange.cli.operator.admin.withdrawals.WithdrawalActions;
@@ -69,6 +70,7 @@ import picocli.CommandLine.Command;
             FeeActions.MarketFees.class,
             CollectFeesAction.class,
             RevenueCommand.class,
+            ReportCommand.class,
             StatusActions.SetStatus.class,
             StatusActions.Halt.class,
             StatusActions.Resume.class,

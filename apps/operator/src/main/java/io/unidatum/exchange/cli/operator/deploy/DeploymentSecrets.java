@@ -45,8 +45,12 @@ final class DeploymentSecrets {
             new Password("", "postgres-gateway.password", List.of("postgres", "gateway")),
             new Password("", "replication.password", List.of("postgres")),
             new Password("REDIS_PASSWORD", "redis.password", List.of("redis", "gateway", "market-data", "operator")),
-            new Password("DECOIN_GATE_SECRET", "decoin-gate.secret", List.of("gate", "ledger")),
-            new Password("API_MASTER_SECRET", "api-master.secret", List.of("gateway", "operator")));
+            new Password("DECOIN_GATE_SECRET", "decoin-gate.secret", List.of("gate", "ledger")));
+
+    private static final String MASTER_SECRET = "api-master.secret";
+
+    /** The operator adds this secret. Only with it does the ledger adapter need the API keys' master secret. */
+    private static final Password BACK_END = new Password("", "back-end.secret", List.of("ledger"));
 
     /** This is generated but not required, because backups are optional. */
     private static final Password BACKUP_PASSWORD = new Password("", "backup.password", List.of("backups"));
@@ -108,6 +112,9 @@ final class DeploymentSecrets {
         expectedKeys().forEach(key -> makeKey(key, made));
         passwords().forEach(password -> makePassword(password, made));
         makePassword(BACKUP_PASSWORD, made);
+        if (!hasBackEnd()) {
+            removeLedgersMasterSecret();
+        }
         return made;
     }
 
@@ -134,10 +141,29 @@ final class DeploymentSecrets {
 
     private List<Password> passwords() {
         final List<Password> passwords = new ArrayList<>(PASSWORDS);
+        final List<String> issuers =
+                hasBackEnd() ? List.of("gateway", "operator", "ledger") : List.of("gateway", "operator");
+        passwords.add(new Password("API_MASTER_SECRET", MASTER_SECRET, issuers));
+        if (hasBackEnd()) {
+            passwords.add(BACK_END);
+        }
         if (source.find("WEBHOOKS_GATEWAY_URL").isPresent()) {
             passwords.add(WEBHOOKS);
         }
         return passwords;
+    }
+
+    private boolean hasBackEnd() {
+        return Files.exists(root.resolve("ledger").resolve(BACK_END.file()));
+    }
+
+    private void removeLedgersMasterSecret() {
+        final Path copy = Path.of("ledger", MASTER_SECRET);
+        try {
+            Files.deleteIfExists(root.resolve(copy));
+        } catch (final IOException ex) {
+            throw cannotWrite(copy);
+        }
     }
 
     /** Returns whether the keys have been generated, even if the operator key has since been moved. */

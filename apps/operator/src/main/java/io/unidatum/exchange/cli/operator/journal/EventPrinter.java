@@ -10,7 +10,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Prints events as lines of JSON, and optionally where frames and commands end. A frame's line says whether a command
- * ends with it, and an event's line says so if a command ends inside a frame. Not thread safe.
+ * ends with it, and an event's line says so if a command ends inside a frame. A gap in the sequences is marked on
+ * the next frame's line, or without such lines on the next event's. Not thread safe.
  */
 final class EventPrinter implements JournalHandler, AutoCloseable {
     private final EventFields fields = new EventFields();
@@ -45,6 +46,10 @@ final class EventPrinter implements JournalHandler, AutoCloseable {
             json.writeStartObject();
             json.writeNumberField("sequence", sequence);
             json.writeNumberField("time", time);
+            if (isAfterGap && !showsBoundaries) {
+                json.writeBooleanField("afterGap", true);
+                isAfterGap = false;
+            }
             fields.write(json, templateId, buffer, offset, blockLength, version);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);

@@ -67,8 +67,5 @@ final class VerifyCommand extends BaseCommand implements UsesRunningSettings {
                 out.printf("stateHash %s sequence %d%n", hex(decoder.stateHash()), sequence);
             }
         }
-
-        @Override
-        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {}
     }
 }

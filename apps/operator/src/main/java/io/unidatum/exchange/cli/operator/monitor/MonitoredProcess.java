@@ -26,7 +26,7 @@ public record MonitoredProcess(String name, Kind kind, String endpoint) {
             final List<MemberEndpoints> members, final List<String> gateways, final GatewaySettings readers) {
         final List<MonitoredProcess> processes = new ArrayList<>(nodes(members));
         processes.addAll(copies("gateway", Kind.GATEWAY, gateways));
-        processes.addAll(copies("market-data", Kind.MARKET_DATA, readers.marketDataStatus.all()));
+        processes.addAll(copies("market-data", Kind.MARKET_DATA, readers.publishers()));
         processes.addAll(copies("ledger", Kind.LEDGER, readers.ledgerStatus.all()));
         return processes;
     }

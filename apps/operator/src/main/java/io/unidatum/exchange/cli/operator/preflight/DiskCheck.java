@@ -34,7 +34,7 @@ record DiskCheck(Path folder, Findings findings) {
                 findings.warn(
                         DISK,
                         folder + " has " + free
-                                + " GiB free: 'exchange manual sizing#what-an-order-costs' says what a node needs");
+                                + " GiB free: 'exchange manual capacity#what-an-order-costs' says what a node needs");
             } else {
                 findings.ok(DISK, folder + " has " + free + " GiB free");
             }

@@ -39,6 +39,7 @@ import io.unidatum.exchange.node.ExchangeNodeContext;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.vault.VaultContext;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -263,6 +264,13 @@ public final class PreflightCommand extends ClusterCommand
             if (decoin.isOn()) {
                 check.text(data.resolve(ledger.custodySeedFile), "CUSTODY_SEED_FILE");
             }
+            check.expect(data.resolve(ledger.custody.custodianSecretFile));
+            if (Files.exists(data.resolve(ledger.backEnd.secretFile))) {
+                check.text(data.resolve(ledger.backEnd.secretFile), "BACK_END_SECRET_FILE");
+                if (apiKeys.masterSecret == null && !parts.contains(HostProcess.GATEWAY)) {
+                    check.text(data.resolve(apiKeys.masterSecretFile), "API_MASTER_SECRET_FILE");
+                }
+            }
         }
         if (parts.contains(HostProcess.VAULT)) {
             check.text(data.resolve(vault.get().seedFile), "VAULT_SEED_FILE");
@@ -338,7 +346,7 @@ public final class PreflightCommand extends ClusterCommand
         neighbours.run(
                 "nodes", cluster.members().stream().map(MemberEndpoints::status).toList());
         if (parts.contains(HostProcess.GATEWAY)) {
-            neighbours.run("market data", gateway.marketDataStatus.all());
+            neighbours.run("market data", gateway.publishers());
             neighbours.run("ledger", gateway.ledgerStatus.all());
         }
     }
@@ -420,7 +428,7 @@ public final class PreflightCommand extends ClusterCommand
                 || parts.contains(HostProcess.BACKUPS);
     }
 
-    private static boolean usesRedis(final Set<HostProcess> parts) {
-        return parts.contains(HostProcess.GATEWAY) || parts.contains(HostProcess.MARKET_DATA);
+    private boolean usesRedis(final Set<HostProcess> parts) {
+        return (parts.contains(HostProcess.GATEWAY) || parts.contains(HostProcess.MARKET_DATA)) && redis.isOn();
     }
 }

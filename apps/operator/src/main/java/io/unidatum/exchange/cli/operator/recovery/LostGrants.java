@@ -35,6 +35,10 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
     List<Repair> list() throws SQLException {
         final List<Repair> repairs = new ArrayList<>();
         final Set<Long> created = new HashSet<>();
+        // LostOpenings opens these again. An operator's command would make accounts that the back end cannot reach.
+        changes.stream()
+                .filter(change -> change.is(RecordedChange.OPENING))
+                .forEach(change -> created.add(change.account()));
         for (final RecordedChange change : changes) {
             if (needsAccount(change) && !ledger.hasAccount(change.account()) && created.add(change.account())) {
                 repairs.add(new Repair(
@@ -99,6 +103,7 @@ record LostGrants(RestoredLedger ledger, List<RecordedChange> changes) {
             case RecordedChange.WITHDRAWAL,
                     RecordedChange.LOST_WITHDRAWAL,
                     RecordedChange.CANCEL,
+                    RecordedChange.OPENING,
                     RecordedChange.ALL_HALTED -> false;
             case RecordedChange.DEPOSIT -> !change.flag("onChain") && !ledger.hasDeposit(change);
             // Dust that was moved to the house is back in its closed account, where reconciliation notes it.

@@ -113,6 +113,9 @@ final class RecoveryRun {
             if (!dryRun) {
                 new LostKeys(connection).keep(changes);
             }
+            if (new LostOpenings(ledger, sender).repeat(changes)) {
+                awaitLedger(ledger);
+            }
             revocations.revoke(changes);
             if (isTakeOver) {
                 // The ledger may have got its table for this only now.

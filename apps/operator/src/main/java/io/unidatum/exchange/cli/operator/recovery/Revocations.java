@@ -13,6 +13,7 @@ import io.unidatum.exchange.cli.operator.recovery.losses.CustomerKeys;
 import io.unidatum.exchange.cli.operator.recovery.losses.RecordedChange;
 import io.unidatum.exchange.cli.operator.recovery.losses.RestoredLedger;
 import io.unidatum.exchange.cli.operator.recovery.losses.RestoredTerms;
+import io.unidatum.exchange.protocol.Actors;
 import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.runtime.IpNetworks;
 import io.unidatum.exchange.sbe.common.AccountStatus;
@@ -42,7 +43,7 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
         for (final RecordedChange change : changes) {
             if (change.is(RecordedChange.ACCOUNT)) {
                 if (lacksStatus(change, AccountStatus.BLOCKED)) {
-                    block(change.account());
+                    blockAgain(change);
                 }
             } else if (change.is(RecordedChange.API_KEY) || change.is(RecordedChange.PRINCIPAL)) {
                 ledger.latestLike(change)
@@ -77,6 +78,20 @@ record Revocations(RestoredLedger ledger, RepairSender sender, String ownKey) {
                 "Account " + account + " is blocked, and its orders are cancelled",
                 Invocation.of(RiskActions.KillSwitch.class, account),
                 AdminRequests.killSwitch(account, REASON));
+    }
+
+    /** A block of a firm's back end stays one that the back end can lift. */
+    private void blockAgain(final RecordedChange lost) {
+        final long account = lost.account();
+        final AdminRequest ofBackEnd = commands -> commands.account(account)
+                .actor(Actors.BACK_END)
+                .setBackEndBlock()
+                .reason(REASON);
+        if (!lost.isByBackEnd()
+                || sender.attempt("Account " + account + " has its back end's block again", ofBackEnd)
+                        .isPresent()) {
+            block(account);
+        }
     }
 
     /** Revokes a key that its owner's list lacks. */

@@ -133,7 +133,7 @@ public final class StatusCommand extends ClusterCommand implements UsesRunningSe
             lines.addUnnamed(ProcessNames.GATEWAY, local(tls.healthPort(gateway)), "GATEWAY_STATUS");
         }
         lines.addAll(ProcessNames.GATEWAY, gatewayStatus.all());
-        lines.addAll(ProcessNames.MARKET_DATA, gateway.marketDataStatus.all());
+        lines.addAll(ProcessNames.MARKET_DATA, gateway.publishers());
         lines.addAll(ProcessNames.LEDGER, gateway.ledgerStatus.all());
         lines.addAll(ProcessNames.ACCOUNTS, gateway.accounts());
         if (ledger.custody.vaultUrl != null) {

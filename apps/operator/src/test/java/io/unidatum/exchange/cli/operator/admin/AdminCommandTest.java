@@ -306,8 +306,13 @@ class AdminCommandTest {
                 .contains("1 node is short");
         assertThat(admin(1, "retention", "--scarce-members", "17")).contains("from 1 to 16");
         assertThat(admin(1, "retention", "--margin", "367d")).contains("INVALID_DURATION");
-        assertThat(admin(0, "consumers"))
-                .containsPattern("archive +0 +0 +[1-9][0-9]* +0.0")
+        final String consumers = admin(0, "consumers");
+        // The journal's length depends on the tests that have run before.
+        final String[] end = consumers.split("journal's end\\) +")[1].split(" +");
+        final double mibBehind = Long.parseLong(end[1]) / (1024.0 * 1024);
+        assertThat(Long.parseLong(end[0])).isPositive();
+        assertThat(consumers)
+                .containsPattern("archive +0 +0 +%s +%.1f\n".formatted(end[0], mibBehind))
                 .contains("Kept for at least 3d");
         assertThat(admin(0, "consumer", "archive", "--forget")).startsWith("Consumer archive is removed");
         assertThat(admin(1, "consumer", "archive", "--forget")).contains("UNKNOWN_CONSUMER");
@@ -316,6 +321,25 @@ class AdminCommandTest {
                 .containsPattern("0 +[0-9]+ +[0-9]+ +[0-9]+ +ample")
                 .contains("Order entry is open");
         assertThat(admin(0, "snapshot")).contains("All nodes are taking a snapshot");
+    }
+
+    @Test
+    @Slow
+    void shouldAcknowledgeOnlyExistingEventsOfOutsideConsumers() {
+        assertThat(admin(1, "consumer", "firm", "--acknowledge", "5")).contains("UNKNOWN_CONSUMER");
+        assertThat(admin(0, "consumer", "firm", "--register")).contains("consumer firm --acknowledge SEQUENCE");
+
+        assertThat(admin(0, "consumer", "firm", "--acknowledge", "9"))
+                .startsWith("Consumer firm has acknowledged the events up to 9 (sequence ");
+        assertThat(admin(0, "consumer", "firm", "--acknowledge", "9")).contains("up to 9. Nothing is changed");
+        assertThat(admin(1, "consumer", "firm", "--acknowledge", "1000000")).contains("beyond the journal's end");
+        assertThat(admin(1, "consumer", "firm", "--acknowledge", "-1")).contains("0 or more");
+        assertThat(admin(1, "consumer", "ledger", "--acknowledge", "9")).contains("only the ledger adapter");
+        assertThat(admin(0, "consumers")).containsPattern("firm +9 +[1-9]");
+
+        admin(0, "consumer", "firm", "--acknowledge", "0");
+        assertThat(admin(0, "consumers")).containsPattern("firm +0 +0 ");
+        admin(0, "consumer", "firm", "--forget");
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@code collect-fees} and {@code revenue} against a real node and ledger. */
+/** Tests {@code collect-fees}, {@code revenue} and {@code report} against a real node and ledger. */
 @Slow
 class RevenueCommandsTest {
     private static final TestPostgres POSTGRES = TestPostgres.shared();
@@ -99,6 +99,9 @@ class RevenueCommandsTest {
         assertThat(query("SELECT trim_scale(sum(revenue)) FROM revenue_by_asset"))
                 .containsExactly("9.5");
         assertThat(admin("revenue")).contains("Revenue by asset from ", "NETWORK_FEES", " USD ");
+        assertThat(admin("report fees --from 2020-01-01 --output -"))
+                .contains("\n1001,,USD,2000,2,0,5,7\r\n1002,Ann Lee,USD,2000,4,0,0,4\r\n");
+        assertThat(admin("report balances --output -")).contains("\n1200,1200,,,USD,9.5\r\n");
     }
 
     @Test

@@ -44,6 +44,25 @@ class SecretsCommandTest {
     }
 
     @Test
+    void shouldGiveTheLedgerTheMasterSecretOnlyWhileThereIsABackEnd() throws IOException {
+        final DeploymentSecrets secrets = secrets(Map.of());
+        secrets.make();
+        final Path backEnd = Files.writeString(folder.resolve("ledger/back-end.secret"), "secret");
+
+        secrets.make();
+
+        assertThat(folder.resolve("ledger/api-master.secret"))
+                .hasSameTextualContentAs(folder.resolve("gateway/api-master.secret"));
+        assertThat(secrets.problems()).singleElement().asString().startsWith("ledger/back-end.secret holds a default");
+
+        Files.delete(backEnd);
+        secrets.make();
+
+        assertThat(folder.resolve("ledger/api-master.secret")).doesNotExist();
+        assertThat(backEnd).doesNotExist();
+    }
+
+    @Test
     void shouldShareASecretBetweenGatewaysAndTheSenderOfWebhooksIfThereIsOne() {
         secrets(Map.of()).make();
         final DeploymentSecrets secrets = secrets(Map.of("WEBHOOKS_GATEWAY_URL", "https://exchange.example.com"));

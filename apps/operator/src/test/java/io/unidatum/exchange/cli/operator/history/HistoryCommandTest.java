@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ParseResult;
 
 /** Tests {@code exchange history} against PostgreSQL, without a cluster. */
 class HistoryCommandTest {
@@ -22,6 +23,20 @@ class HistoryCommandTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void shouldUseThePortOfTheExchangeThatRunsOnThisMachine() {
+        final SettingSource settings =
+                SettingSource.load(Map.of(), new String[0]).withRunning(Map.of("POSTGRES_PORT", "12340"));
+
+        final ParseResult list = OperatorCommandLine.of(settings, "history")
+                .parseArgs("history", "list")
+                .subcommand()
+                .subcommand();
+
+        assertThat(list.commandSpec().findOption("--postgres-port").<Integer>getValue())
+                .isEqualTo(12_340);
+    }
 
     @Test
     void shouldArchiveListVerifyAndRestore() throws SQLException {

@@ -14,9 +14,12 @@ import io.unidatum.exchange.fixtures.exchange.ExchangeBuilder;
 import io.unidatum.exchange.fixtures.exchange.InProcessExchange;
 import io.unidatum.exchange.fixtures.exchange.TestDatabase;
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
+import io.unidatum.exchange.protocol.Actors;
+import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.Decimal8;
 import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.ReservedAccounts;
+import io.unidatum.exchange.sbe.common.BooleanType;
 import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class LostRestrictionsTest {
     private static final long DESK = ReservedAccounts.FIRST_SUB_ACCOUNT;
+    private static final long ANN = ReservedAccounts.FIRST_OF_BACK_END;
+    private static final long BEA = ANN + 1;
+    private static final long CY = ANN + 2;
     private static final long EXPIRY =
             TimeUnit.SECONDS.toNanos(Instant.now().plus(Duration.ofDays(9)).getEpochSecond());
     private static final List<String> BACKED_UP = List.of(
@@ -138,6 +145,45 @@ class LostRestrictionsTest {
         }
     }
 
+    @Test
+    void shouldOpenTheBackEndsAccountsAgainAndKeepItsBlocksApart() throws Exception {
+        try (Site restored = new Site(EncodingVersions.SAFEGUARDS, List.of());
+                Site old = new Site(EncodingVersions.SAFEGUARDS, List.of())) {
+            restored.backEnd(ANN, commands -> commands.openBackEndAccount().externalId("ann"));
+            old.backEnd(ANN, commands -> commands.openBackEndAccount().externalId("ann"));
+            old.skipSequences();
+            old.backEnd(BEA, commands -> commands.openBackEndAccount().externalId("bea"));
+            old.backEnd(CY, commands -> commands.openBackEndAccount().externalId("cy"));
+            old.backEnd(CY, commands -> commands.setBackEndKey()
+                    .apiKeyId(77)
+                    .enabled(BooleanType.TRUE)
+                    .externalId("app"));
+            old.admin("set-account " + ANN + " --status blocked");
+            old.admin("set-account " + BEA + " --status blocked");
+            old.backEnd(CY, CommandEncoder::setBackEndBlock);
+            // The back end is quicker than the recovery, and its block must not pass for the operator's.
+            restored.backEnd(ANN, CommandEncoder::setBackEndBlock);
+
+            assertThat(restored.adopt(old))
+                    .contains("Account " + BEA + " of the back end is opened again")
+                    .doesNotContain("These changes are lost");
+
+            final String statuses = """
+                    SELECT concat_ws(' ', external_id, status) FROM back_end_accounts JOIN accounts USING (account_id)
+                    ORDER BY 1""";
+            assertThat(restored.rows(statuses)).containsExactly("ann 2", "bea 2", "cy 2");
+            for (final long account : List.of(ANN, CY)) {
+                final long block = Long.parseLong(
+                        restored.rows("SELECT block_id FROM back_end_accounts WHERE account_id = " + account)
+                                .get(0));
+                restored.backEnd(account, commands -> commands.setBackEndBlock().liftedBlock(block));
+            }
+            assertThat(restored.adopt(old)).doesNotContain("These changes are lost", " again");
+            assertThat(restored.rows(statuses)).containsExactly("ann 2", "bea 2", "cy 1");
+            assertThat(restored.rows("TABLE back_end_keys")).isEmpty();
+        }
+    }
+
     private void assertLockedOutOnce(final Site site) throws SQLException {
         final String keys = "SELECT api_key_id FROM api_keys WHERE enabled";
         postgres.execute(
@@ -198,6 +244,10 @@ class LostRestrictionsTest {
         private final Map<String, String> environment;
 
         Site(final int version) throws IOException {
+            this(version, BACKED_UP);
+        }
+
+        Site(final int version, final List<String> backedUp) throws IOException {
             exchange = new ExchangeBuilder()
                     .encodingVersion(version)
                     .fundedAccounts(10)
@@ -210,13 +260,26 @@ class LostRestrictionsTest {
             LongStream.rangeClosed(1, 3).forEach(id -> setKey(id, 0, ""));
             setKey(4, 0, "192.0.2.0/24");
             setKey(5, 0, "192.0.2.0/24");
-            BACKED_UP.forEach(this::admin);
+            backedUp.forEach(this::admin);
+        }
+
+        /** The other sites have no gap in their journals, so their sequences must stay below the lost ones. */
+        void skipSequences() {
+            exchange.commit(
+                    Stream.generate(TestCommands::recordStateHash).limit(300).toArray(TestCommands.Command[]::new));
+        }
+
+        void backEnd(final long account, final Consumer<CommandEncoder> command) {
+            try (TestSession adapter =
+                    exchange.cluster().connect(exchange.cluster().adapterKey())) {
+                ExchangeTestCluster.accept(
+                        adapter,
+                        TestCommands.encode(account, commands -> command.accept(commands.actor(Actors.BACK_END))));
+            }
         }
 
         void goOn() {
-            // The other sites have no gap in their journals, so their sequences must stay below the lost ones.
-            exchange.commit(
-                    Stream.generate(TestCommands::recordStateHash).limit(300).toArray(TestCommands.Command[]::new));
+            skipSequences();
             LOST.forEach(this::admin);
             setKey(4, EXPIRY, "192.0.2.7,198.51.100.1");
             setKey(5, 0, "198.51.100.1");

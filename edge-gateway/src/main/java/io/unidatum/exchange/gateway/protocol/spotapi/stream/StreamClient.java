@@ -125,9 +125,9 @@ final class StreamClient implements Topic.Listener {
      */
     private String problemOf(final List<String> wanted) {
         for (final String name : wanted) {
-            final String ambiguity = streams.ambiguity(name);
-            if (ambiguity != null) {
-                return "Invalid request: " + ambiguity;
+            final String obstacle = streams.obstacle(name);
+            if (obstacle != null) {
+                return "Invalid request: " + obstacle;
             }
         }
         if (!wanted.isEmpty() && wanted.stream().noneMatch(streams::has)) {

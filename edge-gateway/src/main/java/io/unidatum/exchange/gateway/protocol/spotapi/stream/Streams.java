@@ -25,9 +25,9 @@ public final class Streams implements FeedListener {
         core.markets().hub().listen(this);
     }
 
-    /** Explains that a stream's symbol could mean several markets, or returns null if it could not. */
-    String ambiguity(final String name) {
-        return factory.ambiguity(name);
+    /** Explains why a request that names this stream must be refused as a whole, or returns null. */
+    String obstacle(final String name) {
+        return factory.obstacle(name);
     }
 
     /** Whether a stream exists. The name must have been normalised by {@link TopicFactory#normal}. */

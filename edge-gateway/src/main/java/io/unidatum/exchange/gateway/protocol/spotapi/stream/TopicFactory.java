@@ -7,11 +7,13 @@ import io.unidatum.exchange.gateway.core.view.InstrumentDirectory;
 import io.unidatum.exchange.gateway.core.view.InstrumentInfo;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Creates topics from stream names. Confined to the event loop. */
 final class TopicFactory {
     private static final int FAST = 1;
     private static final String ALL_MINI = "!miniTicker@arr";
+    private static final Pattern TICKERS = Pattern.compile("!(ticker|miniTicker)@arr|[^@]+@(ticker|miniTicker)");
 
     private final Core core;
     private final InstrumentDirectory instruments;
@@ -32,8 +34,11 @@ final class TopicFactory {
         return at < 0 ? name : name.substring(0, at).toLowerCase(Locale.ROOT) + name.substring(at);
     }
 
-    /** Explains that a stream's symbol could mean several markets, or returns null if it could not. */
-    String ambiguity(final String name) {
+    /** Explains that a stream needs an absent publisher or has an ambiguous symbol, or else returns null. */
+    String obstacle(final String name) {
+        if (!markets.offersTickers() && TICKERS.matcher(name).matches()) {
+            return MarketHub.NO_TICKERS;
+        }
         return instruments.ambiguity(name.split("@", 2)[0]);
     }
 

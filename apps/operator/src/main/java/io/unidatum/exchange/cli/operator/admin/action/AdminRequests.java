@@ -90,6 +90,13 @@ public final class AdminRequests {
                 .reason(reason);
     }
 
+    public static AdminRequest acknowledgeJournal(final String consumer, final long sequence, final long position) {
+        return commands -> commands.acknowledgeJournal()
+                .consumer(consumer)
+                .sequence(sequence)
+                .position(position);
+    }
+
     public static AdminRequest setRetention(final long marginNs, final int scarceMembers, final String reason) {
         return commands -> commands.setRetention()
                 .marginNs(marginNs)

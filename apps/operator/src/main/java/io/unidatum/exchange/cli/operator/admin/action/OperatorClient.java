@@ -154,9 +154,12 @@ public class OperatorClient implements AutoCloseable {
     public CompletableFuture<CommandResult> send(final AdminRequest request) {
         final List<MemberEndpoints> members = unchecked;
         final ClusterClientStatus session = status();
-        if (members != null && session.connected()) {
+        // A session counts as disconnected after a short silence, but would still deliver the command.
+        if (members != null && session.leaderMemberId() >= 0) {
             VersionInUse.requireServed(members, session);
-            unchecked = null;
+            if (session.connected()) {
+                unchecked = null;
+            }
         }
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
         final long validUntil = client.clusterTimeNs() + TIMEOUT_NS;
@@ -177,6 +180,19 @@ public class OperatorClient implements AutoCloseable {
             return client.balances(cursor, TIMEOUT_NS).join();
         } catch (final CompletionException ex) {
             throw new IllegalStateException(String.valueOf(ex.getCause().getMessage()), ex.getCause());
+        }
+    }
+
+    /**
+     * Asks the leader for the sequence of its last event.
+     *
+     * @throws UserError if there is no response.
+     */
+    public long journalEnd() {
+        try {
+            return live().client.journalEnd(TIMEOUT_NS).join();
+        } catch (final CompletionException ex) {
+            throw new UserError("the cluster does not answer: " + ex.getCause().getMessage());
         }
     }
 

@@ -89,6 +89,8 @@ public final class Rejects {
                         "a duration can be up to 1 day, a retention margin up to 366 days; only halts and "
                                 + "auctions can have one";
                     case UNKNOWN_CONSUMER -> "no consumer has this name: see 'exchange admin consumers'";
+                    case INVALID_POSITION ->
+                        "the sequence is before the floor or beyond the journal's end: see 'exchange admin consumers'";
                     case TOO_MANY_CONSUMERS -> "16 consumers are registered: remove one first";
                     case BOOK_CROSSED ->
                         "an interrupted auction has left orders that cross: run 'exchange admin status SYMBOL "

@@ -18,8 +18,8 @@ final class VersionInUse {
      * a kill switch, so only a definite report refuses.
      */
     static void requireServed(final List<MemberEndpoints> members, final ClusterClientStatus session) {
-        final NodeHealth leader =
-                Health.of(members.get(session.leaderMemberId()).status()).node();
+        final String endpoint = members.get(session.leaderMemberId()).status();
+        final NodeHealth leader = Health.ofPatiently(endpoint).node();
         // The report may be older than a switch that the session has already seen.
         if (leader.encodingVersion() != null
                 && leader.encodingVersion() < EncodingVersions.MIN_SERVED

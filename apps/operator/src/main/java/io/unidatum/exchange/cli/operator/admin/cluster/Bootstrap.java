@@ -46,9 +46,6 @@ public final class Bootstrap {
             RejectReason.DUPLICATE_DEPOSIT,
             RejectReason.DEPOSIT_NOT_CHECKED);
 
-    /** The consumer name under which the journal is retained for the ledger. */
-    private static final String LEDGER = "ledger";
-
     /** The latest encoding version, with which a new exchange starts. */
     static final int ENCODING_VERSION = EncodingVersions.SAFEGUARDS;
 
@@ -208,7 +205,7 @@ public final class Bootstrap {
         requests.addAll(grant(knownKeys, gateway, Role.GATEWAY));
         requests.addAll(grant(knownKeys, adapter, Role.ADAPTER));
         if (adapter != null) {
-            requests.add(AdminRequests.setConsumer(LEDGER, true, "the ledger in PostgreSQL"));
+            requests.add(AdminRequests.setConsumer(RetentionActions.LEDGER, true, "the ledger in PostgreSQL"));
         }
         requests.addAll(grant(knownKeys, node, Role.NODE));
         return requests;

@@ -112,7 +112,7 @@ public final class CapacityAction extends AdminAction implements UsesRunningSett
                 processes,
                 ProcessNames.GATEWAY,
                 gatewayStatus.orLocal(network.connectHost(), tls.healthPort(gateway), instances.gateways));
-        add(processes, ProcessNames.MARKET_DATA, gateway.marketDataStatus.all());
+        add(processes, ProcessNames.MARKET_DATA, gateway.publishers());
         add(processes, ProcessNames.LEDGER, gateway.ledgerStatus.all());
         return processes;
     }

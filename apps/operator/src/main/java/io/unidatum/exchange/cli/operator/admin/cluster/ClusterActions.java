@@ -9,25 +9,13 @@ import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
-import io.unidatum.exchange.cli.operator.state.ViewLoader;
-import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.settings.GatewaySettings;
 import io.unidatum.exchange.cli.settings.GatewayStatusSettings;
 import io.unidatum.exchange.cli.settings.UsesRunningSettings;
 import io.unidatum.exchange.client.CommandResult;
-import io.unidatum.exchange.client.journal.JournalHandler;
 import io.unidatum.exchange.client.view.PrincipalView;
-import io.unidatum.exchange.protocol.CommandEncoder;
 import io.unidatum.exchange.protocol.EncodingVersions;
-import io.unidatum.exchange.protocol.MemberEndpoints;
-import io.unidatum.exchange.protocol.StateHashes;
-import io.unidatum.exchange.sbe.event.StateHashRecordedDecoder;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
-import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -129,37 +117,8 @@ public final class ClusterActions {
         @Override
         public void run(final OperatorClient client) {
             propose(client, "Record a hash of the state, and compare it on all nodes");
-            final CommandResult result = apply(client, CommandEncoder::recordStateHash);
-            final Map<Integer, Long> hashes = recordedHashes(result);
-            if (!hashes.isEmpty()) {
-                out().println(NodeStateHashes.compareRecorded(
-                        hashes, result.lastSequence(), cluster.members().size()));
-                return;
-            }
-            final SnapshotPauses snapshots = SnapshotPauses.request(client, cluster.members());
-            out().println(NodeStateHashes.compare(
-                    snapshots.completed(), cluster.members().size()));
-        }
-
-        /** Returns the hash in the journal of each node that answers; none if the state is too large for one. */
-        private Map<Integer, Long> recordedHashes(final CommandResult result) {
-            final Map<Integer, Long> hashes = new TreeMap<>();
-            for (final MemberEndpoints member : cluster.members()) {
-                if (Health.ofPatiently(member.status()).node().journal().lastSequence() == null) {
-                    continue;
-                }
-                final AtomicReference<Long> hash = new AtomicReference<>();
-                new ViewLoader(List.of(member), network.ownHost())
-                        .replayRange(
-                                result.firstSequence() - 1,
-                                result.lastSequence(),
-                                new HashHandler(result.lastSequence(), hash));
-                if (hash.get() == null) {
-                    return Map.of();
-                }
-                hashes.put(member.memberId(), hash.get());
-            }
-            return hashes;
+            final NodeStateHashes hashes = NodeStateHashes.take(client, cluster.members(), network.ownHost());
+            out().println(hashes.describe(cluster.members().size()));
         }
     }
 
@@ -199,7 +158,7 @@ public final class ClusterActions {
         public void run(final OperatorClient client) {
             final int current = KnownVersions.require(cluster.members(), version);
             if (version > current) {
-                new UpgradeCheck(gatewayStatus.all(), gateway.marketDataStatus.all(), gateway.ledgerStatus.all())
+                new UpgradeCheck(gatewayStatus.all(), gateway.publishers(), gateway.ledgerStatus.all())
                         .require(version, isForced)
                         .forEach(doubt -> out().println("Warning: " + doubt));
             }
@@ -219,26 +178,4 @@ public final class ClusterActions {
     /**
      * Captures the state hash recorded at a sequence. The result is null if the hash does not cover the whole state.
      */
-    private record HashHandler(long at, AtomicReference<Long> hash) implements JournalHandler {
-        @Override
-        public void onEvent(
-                final long sequence,
-                final long time,
-                final int templateId,
-                final DirectBuffer buffer,
-                final int offset,
-                final int blockLength,
-                final int version) {
-            if (sequence == at && templateId == StateHashRecordedDecoder.TEMPLATE_ID) {
-                final StateHashRecordedDecoder event =
-                        new StateHashRecordedDecoder().wrap(buffer, offset, blockLength, version);
-                hash.set(event.algorithm() == StateHashes.WHOLE_STATE ? event.stateHash() : null);
-            }
-        }
-
-        @Override
-        public void onFrameEnd(final long lastSequence, final long position, final long chainHash) {
-            // Frame boundaries are not needed to find the hash.
-        }
-    }
 }

@@ -10,12 +10,16 @@ import io.unidatum.exchange.cli.operator.admin.action.Fate;
 import io.unidatum.exchange.cli.operator.admin.action.OmittedOptions;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorClient;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
+import io.unidatum.exchange.cli.operator.admin.action.Rejects;
 import io.unidatum.exchange.cli.operator.admin.action.Table;
 import io.unidatum.exchange.cli.operator.admin.action.Topic;
+import io.unidatum.exchange.cli.operator.journal.ResumingReader;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.client.view.RetentionView;
+import io.unidatum.exchange.protocol.EncodingVersions;
 import io.unidatum.exchange.protocol.MemberEndpoints;
 import io.unidatum.exchange.runtime.health.NodeHealth;
+import io.unidatum.exchange.sbe.order.RejectReason;
 import io.unidatum.exchange.sbe.order.SetRetentionEncoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,9 @@ import picocli.CommandLine.Parameters;
 
 /** Actions that manage journal retention and show the nodes' disk usage. */
 public final class RetentionActions {
+    /** The consumer name under which the journal is retained for the ledger. */
+    static final String LEDGER = "ledger";
+
     private static final long MIB = 1024 * 1024;
 
     private RetentionActions() {}
@@ -74,13 +81,15 @@ public final class RetentionActions {
     @Command(
             name = "consumer",
             description = {
-                "Registers a consumer of the journal, or removes it.",
+                "Registers a consumer of the journal, acknowledges what it has stored, or removes it.",
                 "The journal is kept until every registered consumer has acknowledged it. A removed consumer "
                         + "must start again from a state image or a backup."
-            })
+            },
+            footer = {"", "Example: exchange admin consumer myfirm --acknowledge 4711"})
     public static final class Consumer extends AdminAction {
         public static final String REGISTER = "--register";
         public static final String FORGET = "--forget";
+        private static final String ACKNOWLEDGE = "--acknowledge";
 
         @Parameters(paramLabel = "NAME", description = "Up to 16 lower-case letters, digits and hyphens")
         private String name;
@@ -94,7 +103,8 @@ public final class RetentionActions {
         @Override
         protected Declaration declaration() {
             return new Declaration(OperatorRole.OWNER, Fate.REPORTED, Topic.CLUSTER, "Register or remove a consumer")
-                    .field(REGISTER, "The journal", "");
+                    .field(REGISTER, "The journal", "")
+                    .hide(ACKNOWLEDGE);
         }
 
         @Override
@@ -102,15 +112,63 @@ public final class RetentionActions {
             if (!name.matches("[a-z0-9-]{1,16}")) {
                 throw new UserError(name + " is not a valid name: use 1 to 16 lower-case letters, digits and hyphens");
             }
+            if (choice.acknowledged != null) {
+                acknowledge(client, choice.acknowledged);
+                return;
+            }
             applyAndReport(
                     client,
                     AdminRequests.setConsumer(name, choice.register, reason(reason)),
-                    "Consumer " + name + (choice.register ? " is registered" : " is removed"));
+                    "Consumer " + name + (choice.register ? " is registered" : " is removed"),
+                    choice.register && !name.equals(LEDGER) ? List.of(reminder()) : List.of());
+        }
+
+        private String reminder() {
+            return "The journal now grows until you run: exchange admin consumer " + name + " " + ACKNOWLEDGE
+                    + " SEQUENCE";
+        }
+
+        /** A consumer may go back as far as the floor, for example after it was restored from a backup of its own. */
+        private void acknowledge(final OperatorClient client, final long sequence) {
+            if (name.equals(LEDGER)) {
+                throw new UserError("only the ledger adapter acknowledges for " + LEDGER
+                        + ": the journal could otherwise be trimmed before PostgreSQL has it");
+            }
+            if (sequence < 0) {
+                throw new UserError(ACKNOWLEDGE + " must be 0 or more");
+            }
+            if (view().encodingVersion() < EncodingVersions.SAFEGUARDS) {
+                throw Rejects.error(RejectReason.UNSUPPORTED);
+            }
+            final RetentionView retention = retention();
+            final RetentionView.Point stored = retention.consumers().get(name);
+            if (stored == null) {
+                throw Rejects.error(RejectReason.UNKNOWN_CONSUMER);
+            }
+            if (sequence == stored.sequence()) {
+                reportUnchanged(progress(sequence));
+            } else if (sequence < retention.floor().sequence()) {
+                reportUnchanged(progress(stored.sequence()) + ", and cannot go back before the floor, which is "
+                        + retention.floor().sequence());
+            } else {
+                final long position = ResumingReader.positionOf(cluster.members(), network.ownHost(), sequence);
+                applyAndReport(client, AdminRequests.acknowledgeJournal(name, sequence, position), progress(sequence));
+            }
+        }
+
+        private String progress(final long sequence) {
+            return "Consumer " + name + " has acknowledged the events up to " + sequence;
         }
 
         private static final class Choice {
             @Option(names = REGISTER, description = "Keep the journal for it from now on")
             private boolean register;
+
+            @Option(
+                    names = ACKNOWLEDGE,
+                    paramLabel = "SEQUENCE",
+                    description = "It has stored all events up to this one, so they may be trimmed")
+            private Long acknowledged;
 
             @Option(names = FORGET, description = "No longer keep the journal for it")
             private boolean forget;

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.cli.operator.recovery.losses;
 
+import io.unidatum.exchange.protocol.Actors;
 import io.unidatum.exchange.runtime.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,8 +16,12 @@ final class ChangeQueries {
     static final String IS_REPAIR =
             "starts_with(encode(uuid_send(request_id), 'hex'), '%x')".formatted(RecordedChange.REPAIR_REQUESTS);
 
-    /** Whether such a row is neither that, nor something that the exchange has done by itself. */
-    static final String IS_DECISION = "request_id <> '00000000-0000-0000-0000-000000000000' AND NOT " + IS_REPAIR;
+    /** Whether a row of {@code admin_audit} comes from anybody but a firm's back end, which overrules no operator. */
+    static final String IS_NOT_BACK_ENDS = "actor <> " + Actors.BACK_END;
+
+    /** Whether a row is none of these, nor something that the exchange has done by itself. */
+    static final String IS_DECISION =
+            "request_id <> '00000000-0000-0000-0000-000000000000' AND NOT " + IS_REPAIR + " AND " + IS_NOT_BACK_ENDS;
 
     /** The author of the deposit instructions that a recovery has removed. */
     static final String RECOVERY = "(recovery)";
@@ -33,6 +38,7 @@ final class ChangeQueries {
             FROM admin_audit a WHERE sequence > %1$s
               AND event NOT IN ('GenesisApplied', 'StateHashRecorded', 'ConnectionChanged', 'DeadManTimerSet',
                 'MakerProtectionChanged', 'FeeTierEarned', 'JournalSpaceChanged', 'SubAccountChanged')
+              AND (event <> 'BackEndChanged' OR details ->> 'change' = 'OPENED')
               AND (request_id <> '00000000-0000-0000-0000-000000000000'
                 OR event NOT IN ('InstrumentStatusChanged', 'ListingChanged'))
               AND (event <> 'InstrumentStatusChanged' OR details ->> 'status' <> 'HALTED'

@@ -28,10 +28,10 @@ public record CustomerKeys(Connection connection) {
     /** An API key or a session in the cluster's state. */
     public record Key(long id, long account, long generation, int permissions) {}
 
-    /** Whether a changed key is a customer's own, and not one that an operator has created. */
+    /** Whether a changed key is a customer's or a back end's own, and not one that an operator has created. */
     public static boolean isOwners(final RecordedChange key) {
         if (!key.text("owner").isEmpty()) {
-            return key.text("owner").equals(KeyOwner.CUSTOMER.name());
+            return !key.text("owner").equals(KeyOwner.OPERATOR.name());
         }
         final long master = key.number("firm") == 0 ? key.account() : key.number("firm");
         return master >= ReservedAccounts.FIRST_PERSON;

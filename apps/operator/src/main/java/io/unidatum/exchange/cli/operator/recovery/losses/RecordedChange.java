@@ -30,6 +30,10 @@ public record RecordedChange(long sequence, Instant time, String event, long acc
     public static final String INSTRUCTIONS = "DepositInstructions";
     public static final String ACCOUNT = "AccountChanged";
     public static final String API_KEY = "ApiKeyChanged";
+
+    /** A firm's back end has opened an account. Its other changes are compared as those of accounts and keys. */
+    public static final String OPENING = "BackEndChanged";
+
     public static final String BALANCE = "BalanceChanged";
     public static final String CANCEL = "WithdrawalCancelRequested";
     public static final String PRINCIPAL = "PrincipalChanged";
@@ -78,6 +82,11 @@ public record RecordedChange(long sequence, Instant time, String event, long acc
     /** Whether a recovery has made this change, to apply the restricting part of a lost one. */
     public boolean isRepair() {
         return flag("isRepair");
+    }
+
+    /** Whether a firm's back end has made this change of an account. */
+    public boolean isByBackEnd() {
+        return flag("byBackEnd");
     }
 
     boolean isAfter(final RecordedChange other) {

@@ -246,9 +246,22 @@ public record RestoredLedger(Connection connection) {
         return Sql.is(connection, LACKS_CANCEL, cancel.number("withdrawalId"), cancel.account());
     }
 
-    /** Whether an account was given the same status at that time or later. It may have been unblocked since. */
+    /**
+     * Whether an account was given the same status at that time or later. It may have been unblocked since. A block by
+     * a firm's back end stands in for no other, because the back end can lift it.
+     */
     public boolean hasHadStatus(final RecordedChange account) throws SQLException {
-        return audited(account, account.fields("status"), 1).stream().anyMatch(own -> isSince(own, account));
+        final String author = account.isByBackEnd() ? "true" : ChangeQueries.IS_NOT_BACK_ENDS;
+        return audited(account, account.fields("status"), author, 1).stream().anyMatch(own -> isSince(own, account));
+    }
+
+    /** Returns the number of the account that a firm's back end knows by an id, if there is one. */
+    public Optional<Long> backEndAccount(final String id) throws SQLException {
+        return Optional.ofNullable(Sql.find(
+                connection,
+                "SELECT account_id FROM back_end_accounts WHERE external_id = ?",
+                row -> row.getLong(1),
+                id));
     }
 
     /** Whether this ledger has an adjustment or move a number of times, at that time or later. */

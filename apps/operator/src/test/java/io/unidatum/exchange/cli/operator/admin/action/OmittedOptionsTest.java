@@ -61,8 +61,8 @@ class OmittedOptionsTest {
     private static final List<String> WITHOUT_OMITTED_SETTINGS = List.of("""
             init create-account sub-account close-account statement deposit adjust import deposit-instructions
             withdrawals end-withdrawal checks held people create-asset create-instrument delist relist fee-tier
-            volume-tier market-fees collect-fees revenue status halt resume announce retract cancel-order mass-cancel
-            kill-switch principal snapshot state-hash encoding-version capacity
+            volume-tier market-fees collect-fees revenue report status halt resume announce retract cancel-order
+            mass-cancel kill-switch principal snapshot state-hash encoding-version capacity
             consumers consumer space show""".split("\\s"));
 
     @TempDir

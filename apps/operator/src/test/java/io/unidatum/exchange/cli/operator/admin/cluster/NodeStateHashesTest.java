@@ -14,34 +14,39 @@ import org.junit.jupiter.api.Test;
 class NodeStateHashesTest {
     @Test
     void shouldRequireEqualRecordedHashesFromAMajority() {
-        assertThatThrownBy(() -> NodeStateHashes.compareRecorded(Map.of(0, 1L, 1, 1L, 2, 2L), 7, 3))
+        assertThatThrownBy(() -> NodeStateHashes.ofRecorded(Map.of(0, 1L, 1, 1L, 2, 2L), 7)
+                        .describe(3))
                 .hasMessageContaining("node 2 has 0000000000000002");
-        assertThatThrownBy(() -> NodeStateHashes.compareRecorded(Map.of(0, 1L), 7, 3))
+        assertThatThrownBy(() -> NodeStateHashes.ofRecorded(Map.of(0, 1L), 7).describe(3))
                 .hasMessageContaining("only 1 of 3");
     }
 
     @Test
     void shouldCompareOnlySnapshotsOfTheSamePosition() {
-        assertThat(NodeStateHashes.compare(List.of(node(0, 96, "aa"), node(1, 192, "bb"), node(2, 96, "aa")), 3))
+        assertThat(NodeStateHashes.ofSnapshots(List.of(node(0, 96, "aa"), node(1, 192, "bb"), node(2, 96, "aa")))
+                        .describe(3))
                 .startsWith("aa (sequence 7)")
                 .endsWith("2 of 3 nodes");
     }
 
     @Test
     void shouldNameTheNodesThatDiffer() {
-        assertThatThrownBy(() -> NodeStateHashes.compare(List.of(node(0, 96, "aa"), node(1, 96, "bb")), 3))
+        assertThatThrownBy(() -> NodeStateHashes.ofSnapshots(List.of(node(0, 96, "aa"), node(1, 96, "bb")))
+                        .describe(3))
                 .hasMessageContaining("node 0 has aa, node 1 has bb");
     }
 
     @Test
     void shouldNotAcceptAMinority() {
-        assertThatThrownBy(() -> NodeStateHashes.compare(List.of(node(0, 96, "aa")), 3))
+        assertThatThrownBy(() ->
+                        NodeStateHashes.ofSnapshots(List.of(node(0, 96, "aa"))).describe(3))
                 .hasMessageContaining("only 1 of 3 nodes");
     }
 
     @Test
     void shouldFailWithoutASnapshot() {
-        assertThatThrownBy(() -> NodeStateHashes.compare(List.of(), 3)).hasMessageContaining("no node has completed");
+        assertThatThrownBy(() -> NodeStateHashes.ofSnapshots(List.of()).describe(3))
+                .hasMessageContaining("no node has completed");
     }
 
     private static NodeHealth node(final int memberId, final long position, final String hash) {

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.drills.load;
+package io.unidatum.exchange.runtime.verdict;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -13,9 +13,8 @@ public final class Acknowledgements {
     private final Queue<Acknowledgement> acknowledgements = new ConcurrentLinkedQueue<>();
     private final LongAdder total = new LongAdder();
 
-    Acknowledgements() {}
-
-    void add(final long invokedNs, final long completedNs) {
+    /** Records an acknowledgement. Both times are {@link System#nanoTime()} values. */
+    public void add(final long invokedNs, final long completedNs) {
         acknowledgements.add(new Acknowledgement(invokedNs, completedNs));
         total.increment();
     }

@@ -1,8 +1,8 @@
-package io.unidatum.exchange.drills.load;
+package io.unidatum.exchange.runtime.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.unidatum.exchange.drills.load.Acknowledgements.Gap;
+import io.unidatum.exchange.runtime.verdict.Acknowledgements.Gap;
 import org.junit.jupiter.api.Test;
 
 class AcknowledgementsTest {
