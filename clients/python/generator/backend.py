@@ -30,9 +30,21 @@ from .async_client import AsyncClient
 from .client import Client
 from .connection import AsyncConnection, Connection
 from .errors import ExchangeError
+from .rounding import round_price, round_quantity
 from .stream import AsyncStream, Stream
 
-__all__ = ["AsyncClient", "AsyncConnection", "AsyncStream", "Client", "Connection", "ExchangeError", "Stream", "api"]
+__all__ = [
+    "AsyncClient",
+    "AsyncConnection",
+    "AsyncStream",
+    "Client",
+    "Connection",
+    "ExchangeError",
+    "Stream",
+    "api",
+    "round_price",
+    "round_quantity",
+]
 '''
 
 

@@ -1,5 +1,5 @@
 // Exact arithmetic: amounts have 8 decimals, and JavaScript's numbers cannot hold them all.
-const DECIMALS = 8;
+export const DECIMALS = 8;
 
 /** "1.5" is 150000000n. */
 export function toUnits(amount: string): bigint {

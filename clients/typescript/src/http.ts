@@ -1,13 +1,14 @@
 // One HTTP request and its response. Node.js's global agents keep the connections, and never send a request again.
-import { type IncomingMessage, request as requestHttp, type RequestOptions } from "node:http";
+import { type ClientRequest, type IncomingMessage, request as requestHttp, type RequestOptions } from "node:http";
 import { request as requestHttps } from "node:https";
+import type { TLSSocket } from "node:tls";
 import { urlToHttpOptions } from "node:url";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { ExchangeError } from "./errors.ts";
 import type { Response } from "./request.ts";
 
-const NEVER_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN)$|CERT/;
+const NEVER_CONNECTED = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN)$/;
 const NOT_IN_URLS = /[^!-~]+/g;
 
 const decompress = promisify(gunzip);
@@ -87,7 +88,7 @@ function roundTrip(address: Address, message: Message, signal: AbortSignal, time
     const silence = setTimeout(() => giveUp(new Error(`nothing came for ${timeoutMs} ms`)), timeoutMs);
     signal.addEventListener("abort", abort);
 
-    request.on("error", (error: NodeJS.ErrnoException) => fail(error, !NEVER_CONNECTED.test(error.code ?? "")));
+    request.on("error", (error: NodeJS.ErrnoException) => fail(error, !neverConnected(request, error)));
     request.on("response", (response) => {
       const chunks: Buffer[] = [];
       silence.refresh();
@@ -103,6 +104,12 @@ function roundTrip(address: Address, message: Message, signal: AbortSignal, time
     });
     request.end(body);
   });
+}
+
+function neverConnected(request: ClientRequest, { code = "" }: NodeJS.ErrnoException): boolean {
+  // Node.js names a refused certificate by one of dozens of codes, and keeps that code on the socket.
+  const refusal: unknown = (request.socket as TLSSocket | null)?.authorizationError;
+  return NEVER_CONNECTED.test(code) || code === refusal;
 }
 
 function unreachable(url: string, failure: unknown, mayHaveArrived: boolean): ExchangeError {

@@ -31,4 +31,4 @@ function check(value: unknown, name: string): void {
   }
 }
 
-const invalid = (name: string, problem: string) => new ExchangeError("INVALID_FIELD", `${name} ${problem}`, 400);
+export const invalid = (name: string, problem: string) => new ExchangeError("INVALID_FIELD", `${name} ${problem}`, 400);

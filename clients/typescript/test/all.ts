@@ -2,6 +2,7 @@
 import "./sdk.ts";
 import "./overrides.ts";
 import "./requests.ts";
+import "./rounding.ts";
 import "./transport.ts";
 import "./overtaking.ts";
 import "./deadlines.ts";

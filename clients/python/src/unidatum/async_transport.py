@@ -43,6 +43,8 @@ class AsyncTransport:
             proxy=without_login(proxy) if proxy else None,
             headers={"Accept-Encoding": "identity"},
             cookie_jar=aiohttp.DummyCookieJar(),
+            # A proxy may add long headers. This is the limit of http.client, which the blocking client uses.
+            max_field_size=65_536,
             middlewares=[_without_resending],
         )
 

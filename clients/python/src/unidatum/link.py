@@ -1,18 +1,19 @@
 """A subscription's current WebSocket, with blocking I/O or with asyncio's."""
 
 import asyncio
-import os
+import contextlib
+import ssl
 import threading
 from abc import ABC, abstractmethod
-from contextlib import ExitStack
+from collections import deque
 from typing import Any
 
-from websockets.asyncio import client as asyncio_client
-from websockets.sync import client as sync_client
-from websockets.uri import parse_uri
+from websockets.asyncio.client import ClientConnection, connect
+from websockets.exceptions import ConnectionClosed
 
+from . import background
 from .base_session import BaseSession
-from .dialer import HEAD_START_SECONDS, dial
+from .dialer import HEAD_START_SECONDS
 
 # Three heartbeats.
 SILENCE_SECONDS = 45
@@ -23,6 +24,7 @@ class Link(ABC):
 
     def __init__(self, session: BaseSession) -> None:
         self.stopped = threading.Event()
+        self._socket: ClientConnection | None = None
         self._url = "ws" + session.url[len("http") :] + "/api/v1/websocket"
         self._options: dict[str, Any] = {
             "open_timeout": session.timeout,
@@ -50,65 +52,64 @@ class Link(ABC):
         self.stopped.set()
         self.disconnect()
 
+    async def _connect(self, **options: Any) -> ClientConnection:
+        # Other event loops, such as uvloop's, do not take this argument.
+        if isinstance(asyncio.get_running_loop(), asyncio.BaseEventLoop):
+            options["happy_eyeballs_delay"] = HEAD_START_SECONDS
+        return await connect(self._url, **self._options, **options)
+
 
 class BlockingLink(Link):
-    """Another thread may stop it."""
+    """Another thread may stop it.
 
-    _socket: sync_client.ClientConnection | None = None
-    _process = 0
+    It does not use websockets.sync, which reads a TLS socket in one thread while it writes in another. OpenSSL does
+    not allow that: a request that is written while a session ticket is being read can be lost.
+    """
+
+    _unread: deque[str | bytes]
 
     async def connect(self) -> None:
-        address = parse_uri(self._url)
-        tcp = None if self._options["proxy"] else dial(address.host, address.port, self._options["open_timeout"])
-        if tcp:
-            tcp.settimeout(None)
-        try:
-            # Later versions of websockets connect only as a context manager; disconnect() closes the socket.
-            self._socket = ExitStack().enter_context(sync_client.connect(self._url, sock=tcp, **self._options))
-        except ValueError:
-            # This is how websockets reports a redirect, which it can follow only on a socket of its own.
-            self._socket = ExitStack().enter_context(sync_client.connect(self._url, **self._options))
-        self._process = os.getpid()
+        # Loading the trusted certificates takes long, and would hold up the other streams in the background thread.
+        tls = {"ssl": ssl.create_default_context()} if self._url.startswith("wss:") else {}
+        self._unread = deque()
+        self._socket = background.run(self._connect(**tls))
 
     async def send(self, text: str) -> None:
-        self._open_socket().send(text)
+        background.run(self._open_socket().send(text))
 
     async def receive(self) -> str | bytes:
-        return self._open_socket().recv(SILENCE_SECONDS)
+        socket = self._open_socket()
+        if not self._unread:
+            # Changing threads costs more than a message does.
+            self._unread.extend(background.run(_next_messages(socket)))
+        return self._unread.popleft()
 
     async def sleep(self, seconds: float) -> None:
         self.stopped.wait(seconds)
 
     def disconnect(self) -> None:
-        socket = self._socket
+        socket, self._socket = self._socket, None
         # A forked child must leave its parent's socket alone.
-        if socket and self._process == os.getpid():
-            self._socket = None
-            socket.close()
+        if socket and background.owns(socket.loop):
+            # An abort would not reach the gateway while a forked child has the descriptor too.
+            background.start(socket.close())
 
-    def _open_socket(self) -> sync_client.ClientConnection:
+    def _open_socket(self) -> ClientConnection:
         socket = self._socket
-        if not socket or self.stopped.is_set() or self._process != os.getpid():
+        if not socket or self.stopped.is_set() or not background.owns(socket.loop):
             raise ConnectionError("not connected")
         return socket
 
 
 class AsyncLink(Link):
-    _socket: asyncio_client.ClientConnection | None = None
-
     async def connect(self) -> None:
-        options = dict(self._options)
-        # Other event loops, such as uvloop's, do not take this argument.
-        if isinstance(asyncio.get_running_loop(), asyncio.BaseEventLoop):
-            options["happy_eyeballs_delay"] = HEAD_START_SECONDS
-        self._socket = await asyncio_client.connect(self._url, **options)
+        self._socket = await self._connect()
 
     async def send(self, text: str) -> None:
         await self._open_socket().send(text)
 
     async def receive(self) -> str | bytes:
-        async with asyncio.timeout(SILENCE_SECONDS):
-            return await self._open_socket().recv()
+        return await _next_message(self._open_socket())
 
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
@@ -118,7 +119,22 @@ class AsyncLink(Link):
         if socket and not socket.loop.is_closed():
             socket.transport.abort()
 
-    def _open_socket(self) -> asyncio_client.ClientConnection:
+    def _open_socket(self) -> ClientConnection:
         if not self._socket:
             raise ConnectionError("not connected")
         return self._socket
+
+
+async def _next_message(socket: ClientConnection) -> str | bytes:
+    async with asyncio.timeout(SILENCE_SECONDS):
+        return await socket.recv()
+
+
+async def _next_messages(socket: ClientConnection) -> list[str | bytes]:
+    """Waits for one message, and adds those that have already arrived. The next call reports a closed socket."""
+    messages = [await _next_message(socket)]
+    with contextlib.suppress(TimeoutError, ConnectionClosed):
+        async with asyncio.timeout(0):
+            while True:
+                messages.append(await socket.recv())
+    return messages
