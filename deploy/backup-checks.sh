@@ -13,7 +13,7 @@ require_backup_method() {
     has_backups && [ -z "$(setting BACKUP_POSTGRES '')" ] && [ -n "$(volume backups-secrets)" ] || return 0
     with_backup_secrets sh -c 'cd secrets && { [ -e backup.key ] || [ -d pgbackrest ] || ! ls | grep -q .; }' </dev/null \
         || fail "the backups have no key, so nothing was restarted. Set BACKUP_POSTGRES to dump or pgbackrest in $settings," \
-            "and run 'make -f Makefile.exchange secrets': see 'exchange manual backup#upgrading'"
+            "and run 'make -f Makefile.exchange secrets': see 'exchange manual upgrade#backups-without-a-key'"
 }
 
 # make_secrets ARGUMENT...: runs the service 'secrets'. It sees the backups, so that it does not replace their lost key.

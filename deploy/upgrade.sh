@@ -73,6 +73,8 @@ upgrade_production_data() {
             "'$2 upgrade --yes --have-backup'"
         sleep 2
     done
+    # A new exchange's set-up runs meanwhile. Between its version and its limits, it looks like an unfinished upgrade.
+    ! is_upgraded || return 0
     confirm_upgrade
     operator upgrade --yes </dev/null || fail "the upgrade of the data is unfinished: repeat this command"
 }

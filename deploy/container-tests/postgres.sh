@@ -18,8 +18,12 @@ in_volume() {
 }
 
 create_postgres() {
+    # The variable is the container's.
+    # shellcheck disable=SC2016
     compose up --no-start --no-deps postgres &&
-        in_volume postgres-secrets 'echo first >postgres.password; echo second >replication.password' &&
+        in_volume postgres-secrets 'for name in postgres postgres-owner postgres-gateway replication; do
+            echo "$name" >"$name.password"
+        done' &&
         start_postgres
 }
 

@@ -39,6 +39,20 @@ active_ledger() {
     return 1
 }
 
+# The manual's drill for hosts, with the installed package.
+live_drill() {
+    wait_for 120 "a process or a replica is missing" redundant
+    admin create-account 9000
+    admin deposit 9000 USD 10 --id drill-funds
+    admin api-key 9000 '>drill.key'
+    on operator sh -c 'cat >/srv/drill.pem; echo 10.77.0.2 exchange.test >>/etc/hosts' <"$folder/tls.pem"
+    run operator "$site/exchange drill live --url https://exchange.test --ca-file /srv/drill.pem --key-file drill.key \
+        --market DEC/USD --price 1 --duration 10s --report drill.html \
+        --fault 'ssh root@\$LEADER_HOST systemctl kill --signal=KILL exchange@node'"
+    said 'FIGURE drill.live.lost 0'
+    step "the live drill has passed across the death of the leader"
+}
+
 start_clients() {
     mkdir -p "$folder/probe"
     printf '10.77.0.%s exchange.test\n' 1 2 3 >"$folder/names"

@@ -25,6 +25,7 @@ peers:
   internal: []
   # Only the ledger adapters' port 9061.
   custodian: []
+  backEnd: []
   # Only PostgreSQL's port 5432.
   postgres: []
 

@@ -11,6 +11,7 @@ networks: first
 peers:
   internal: [{podSelector: {matchLabels: {app: outside-vault}}}]
   custodian: [{podSelector: {matchLabels: {app: custodian}}}]
+  backEnd: [{podSelector: {matchLabels: {app: back-end}}}]
   postgres: [{podSelector: {matchLabels: {app: reports}}}]
 postgres: {backup: {bucket: backups, endpoint: s3.example.com}}
 balancer: {clusterIssuer: letsencrypt}

@@ -40,7 +40,7 @@ LABELS = {name: pod["metadata"]["labels"] for name, pod in PODS.items()} | {
     "postgres": {"cnpg.io/cluster": "exchange-postgres"},
     "stranger": {},
     "prometheus": {},
-    **{peer: {"app": peer} for peer in ("outside-vault", "custodian", "reports")},
+    **{peer: {"app": peer} for peer in ("outside-vault", "custodian", "back-end", "reports")},
 }
 MONITORING = {"matchLabels": {"kubernetes.io/metadata.name": "monitoring"}}
 OWN_DATABASE = "postgres.host=db,postgres.backup.bucket="
@@ -167,7 +167,7 @@ class ChartTest(unittest.TestCase):
     def test_closes_the_internal_network(self) -> None:
         internal = set(OURS) - {"webhooks"} | {"redis", "outside-vault"}
         self.assertEqual(reaching("node", 9001, "UDP"), internal)
-        self.assertEqual(reaching("ledger", 9061), internal | {"custodian", "prometheus"})
+        self.assertEqual(reaching("ledger", 9061), internal | {"custodian", "back-end", "prometheus"})
         self.assertEqual(reaching("redis", 6379), internal)
         self.assertEqual(reaching("gateway", 8000), internal | {"balancer", "prometheus"})
         self.assertEqual(

@@ -28,7 +28,8 @@ case "$*" in
     *bin/pg_dump*) [[ $* == */15/* ]] ;;
     *"preflight backups") cat "$CLUSTER/preflight"; exit 1 ;;
     *"start status") cat "$CLUSTER/status"; grep -q 'is healthy' "$CLUSTER/status" ;;
-    *"start upgrade --check") echo "what the check has found"; exit "$(cat "$CLUSTER/check")" ;;
+    *"start upgrade --check") [ ! -e "$CLUSTER/set-up" ] || cp "$CLUSTER/set-up" "$CLUSTER/leader"
+        echo "what the check has found"; exit "$(cat "$CLUSTER/check")" ;;
     *"start upgrade --yes") echo "upgrade the data" >>"$CLUSTER/log" ;;
     *.replicas*) cat "$CLUSTER/replicas" ;;
     "get pod/"*) if grep -q "delete pod ${2#pod/}" "$CLUSTER/log"; then echo new; else echo old; fi ;;
@@ -133,6 +134,14 @@ class InstallTest(unittest.TestCase):
     def test_asks_nothing_about_a_new_exchange(self) -> None:
         self.prepare_old_data(0)
         self.assertEqual(self.install()[0], "")
+
+    def test_does_not_take_a_set_up_in_progress_for_an_unfinished_upgrade(self) -> None:
+        self.prepare_old_data(3)
+        (self.folder / "leader").write_text(health("LEADER", 1, 14))
+        (self.folder / "set-up").write_text(health("LEADER", 14, 14))
+        problem, done = self.install()
+        self.assertEqual(problem, "")
+        self.assertNotIn("upgrade the data", done)
 
     def test_leaves_the_upgrade_of_restored_data_to_the_restore(self) -> None:
         self.prepare_old_data(1)

@@ -6,5 +6,5 @@
     that: has_had_backup_key or backup_settings.BACKUP_POSTGRES | default('', true) != '' or (secrets ~ '/exchange.id') is not file
     fail_msg: >-
       The backups have no key, so nothing was restarted. Set BACKUP_POSTGRES to dump or pgbackrest in
-      process_settings.backups, and run provision again: see 'exchange manual backup#upgrading'
+      process_settings.backups, and run provision again: see 'exchange manual upgrade#backups-without-a-key'
     quiet: true

@@ -52,11 +52,13 @@ spec:
   ingress: [{from: {{ toJson . }}}]
   egress: [{to: {{ toJson . }}}]
 {{- end }}
-{{- with (.Values.peers).custodian }}
-{{ include "exchange.policy" (list $ "custodian") }}
+{{- range $name, $peers := dict "custodian" (.Values.peers).custodian "back-end" (.Values.peers).backEnd }}
+{{- with $peers }}
+{{ include "exchange.policy" (list $ $name) }}
   podSelector: {{ include "exchange.pods" (list $ (list "ledger")) }}
   policyTypes: [Ingress]
   ingress: [{from: {{ toJson . }}, ports: [{port: 9061}]}]
+{{- end }}
 {{- end }}
 {{ include "exchange.policy" (list . "balancer") }}
   podSelector: {{ $balancers }}

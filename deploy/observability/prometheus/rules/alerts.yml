@@ -138,6 +138,13 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has a damaged file, and cannot replace it while another node is down or damaged'
           runbook: docs/operators/runbook.md#nodes
+      - alert: ConsumerHoldsJournal
+        expr: max by (exchange) (exchange_node_journal_held_bytes) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A consumer does not acknowledge the journal, which therefore cannot be trimmed'
+          runbook: docs/operators/runbook.md#nodes
       - alert: DiskScarce
         expr: exchange_node_disk_scarce == 1
         for: 1m

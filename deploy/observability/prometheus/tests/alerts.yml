@@ -150,6 +150,22 @@ tests:
       - {alertname: SnapshotPause, eval_time: 400s, exp_alerts: []}
       - {alertname: DiskScarce, eval_time: 90s, exp_alerts: []}
 
+  - name: a consumer that is late for five minutes is no alert; one that stops is, until it acknowledges
+    interval: 1m
+    input_series:
+      - {series: 'exchange_node_journal_held_bytes{instance="a"}', values: '4096x5 0 4096+4096x12 0x2'}
+      - {series: 'exchange_node_journal_held_bytes{instance="b"}', values: '4096x5 0 4096+4096x12 0x2'}
+    alert_rule_test:
+      - {alertname: ConsumerHoldsJournal, eval_time: 16m, exp_alerts: []}
+      - alertname: ConsumerHoldsJournal
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: A consumer does not acknowledge the journal, which therefore cannot be trimmed
+              runbook: docs/operators/runbook.md#nodes
+      - {alertname: ConsumerHoldsJournal, eval_time: 21m, exp_alerts: []}
+
   - name: two gateways without a leader, one of an older build; a third one serves while all markets are halted
     interval: 5s
     input_series:
