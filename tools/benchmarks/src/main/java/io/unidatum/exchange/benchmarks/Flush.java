@@ -32,10 +32,7 @@ public final class Flush {
         return settings.count("FILE_SYNC_LEVEL", 0, 0);
     }
 
-    /**
-     * Returns the median time in µs to write and flush one order. Like the archive, it writes sequentially to a sparse
-     * file.
-     */
+    /** Returns the median time in µs to write and flush one order at the end of a sparse file. */
     public static double medianMicros(final Path folder) throws IOException {
         final Path path = folder.resolve("flushes");
         final Sample sample = new Sample();

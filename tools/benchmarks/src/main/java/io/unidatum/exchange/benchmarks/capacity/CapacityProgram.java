@@ -1,11 +1,12 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.benchmarks.Cleanup;
-import io.unidatum.exchange.benchmarks.Figures;
 import io.unidatum.exchange.benchmarks.Settings;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
-import io.unidatum.exchange.drills.judge.Verdict;
 import io.unidatum.exchange.protocol.Capacity;
+import io.unidatum.exchange.runtime.verdict.DrillConsole;
+import io.unidatum.exchange.runtime.verdict.DrillOutcome;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,14 +48,18 @@ public final class CapacityProgram {
     private CapacityProgram() {}
 
     public static void main(final String[] args) throws Exception {
-        final Verdict verdict = new CapacityProgram().run();
-        System.out.println("\n" + verdict + "\n");
-        System.out.println(verdict.isClean() ? "Every limit holds." : "THE DRILL HAS FAILED.");
-        Figures.print("drill.capacity.violations", verdict.violations().size(), "violations");
-        System.exit(verdict.isClean() ? 0 : 1);
+        final CapacityProgram program = new CapacityProgram();
+        final Verdict verdict = program.verdict;
+        try {
+            program.run();
+        } catch (final IOException | IllegalStateException ex) {
+            verdict.unknown("the drill has reached its verdict", ex.toString());
+        }
+        final DrillOutcome outcome = new DrillConsole("capacity").verdict(verdict, "Every limit holds.");
+        System.exit(outcome.exitCode());
     }
 
-    private Verdict run() throws Exception {
+    private void run() throws Exception {
         final List<Part> parts = settings.parts(List.of(Part.values()));
         if (parts.contains(Part.SMALL)) {
             fill(Size.small(smallDefaults(), SMALL_WEBSOCKETS), SMALL);
@@ -69,7 +74,6 @@ public final class CapacityProgram {
             tenth.ifPresent(smaller -> compareGrowth(smaller, full));
             compareWithEmpty(full, large);
         }
-        return verdict;
     }
 
     private Capacity smallDefaults() throws IOException {

@@ -1,7 +1,7 @@
 package io.unidatum.exchange.benchmarks.capacity;
 
 import io.unidatum.exchange.benchmarks.Figures;
-import io.unidatum.exchange.drills.judge.Verdict;
+import io.unidatum.exchange.runtime.verdict.Verdict;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -385,9 +385,8 @@ public final class Benchmarks implements TaskCatalogue {
                         "-Xmx1g -XX:+UseSerialGC"),
                 forked(
                         "page",
-                        "The main benchmarks in turn; writes their page of the manual, sizing and the README's figures",
+                        "The main benchmarks in turn; writes their tables in the manual, sizing and the README",
                         """
-                        FROM    a commit from 0.5.0 on, or a distribution's folder, to compare with; default: none
                         RUN     folder for each step's output; steps that are complete there are not measured again;
                                 default: target/benchmarks/COMMIT
                         FOLDER  folder for all data, on the disk to measure; default: a temporary one

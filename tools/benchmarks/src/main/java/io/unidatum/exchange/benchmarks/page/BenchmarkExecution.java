@@ -12,11 +12,10 @@ import java.util.stream.Collectors;
  * One execution of a benchmark.
  *
  * @param name the name in {@code steps.txt}, which all rounds share.
- * @param takesFrom true if the benchmark is given the earlier build as {@code FROM}, or else {@code FROM=none}.
  */
-record BenchmarkExecution(String name, int round, boolean takesFrom, String benchmark, Map<String, String> settings) {
-    private static final Pattern LINE = Pattern.compile("(?<name>\\w+) +(?<rounds>[1-9]) +"
-            + "(?<earlier>unused|passed) +(?<benchmark>\\w+)(?<settings>( +\\w+=\\S+)*) *");
+record BenchmarkExecution(String name, int round, String benchmark, Map<String, String> settings) {
+    private static final Pattern LINE =
+            Pattern.compile("(?<name>\\w+) +(?<rounds>[1-9]) +(?<benchmark>\\w+)(?<settings>( +\\w+=\\S+)*) *");
     private static final Pattern SETTING = Pattern.compile("(\\w+)=(\\S+)");
 
     /** Parses the content of {@code steps.txt}, and returns the steps in the order in which they run. */
@@ -32,7 +31,7 @@ record BenchmarkExecution(String name, int round, boolean takesFrom, String benc
         return name + "-" + round;
     }
 
-    /** Returns the arguments of {@code make} that run this step alone, without {@code FROM}. */
+    /** Returns the arguments of {@code make} that run this step alone. */
     String command() {
         return settings.entrySet().stream()
                 .map(setting -> " " + setting.getKey() + "=" + setting.getValue())
@@ -46,7 +45,6 @@ record BenchmarkExecution(String name, int round, boolean takesFrom, String benc
         }
         final String name = columns.group("name");
         final String benchmark = columns.group("benchmark");
-        final boolean takesFrom = columns.group("earlier").equals("passed");
         final Map<String, String> settings = new LinkedHashMap<>();
         SETTING.matcher(columns.group("settings"))
                 .results()
@@ -54,7 +52,7 @@ record BenchmarkExecution(String name, int round, boolean takesFrom, String benc
 
         final List<BenchmarkExecution> steps = new ArrayList<>();
         for (int round = 1; round <= Integer.parseInt(columns.group("rounds")); round++) {
-            steps.add(new BenchmarkExecution(name, round, takesFrom, benchmark, settings));
+            steps.add(new BenchmarkExecution(name, round, benchmark, settings));
         }
         return steps;
     }

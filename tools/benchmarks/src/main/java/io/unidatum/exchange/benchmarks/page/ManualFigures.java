@@ -30,19 +30,21 @@ record ManualFigures(Path repository) {
         return BenchmarkExecution.parse(source("steps.txt"));
     }
 
-    /** Writes the page, its picture, and the figures of the README and of sizing. If one is missing, none changes. */
+    /** Writes the tables, the chart, and the figures of the README and of sizing. If one is missing, none changes. */
     void write(final Results results, final Path curve) throws IOException {
         final Path docs = repository.resolve("docs");
+        final Path page = docs.resolve("contributors/benchmarks.md");
         final Path readme = repository.resolve("README.md");
-        final Path sizing = docs.resolve("operators/sizing.md");
+        final Path sizing = docs.resolve("operators/capacity.md");
         addRecoveryTime(docs.resolve("contributors/drills.md"), results);
-        final String page = Template.render(source("benchmarks.template.md"), results);
+        final String tables = Template.render(source("tables.md"), results);
+        final String pageText = MarkedBlocks.replace(Files.readString(page), tables);
         final String readmeText = withSection(readme, Template.render(source("readme.template.md"), results));
         final String sizingText = withSection(sizing, Template.render(source("sizing.template.md"), results));
         final byte[] picture = Files.readAllBytes(curve);
 
         Files.write(docs.resolve("images").resolve(CURVE), picture);
-        Files.writeString(docs.resolve("contributors/benchmarks.md"), page);
+        Files.writeString(page, pageText);
         Files.writeString(readme, readmeText);
         Files.writeString(sizing, sizingText);
     }

@@ -1,8 +1,6 @@
 package io.unidatum.exchange.benchmarks.page;
 
-import io.unidatum.exchange.benchmarks.Cleanup;
 import io.unidatum.exchange.benchmarks.Settings;
-import io.unidatum.exchange.benchmarks.runner.BuildRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,23 +25,13 @@ public final class PageProgram {
         final RunFolder folder = new RunFolder(
                 Path.of(settings.word("RUN", defaultFolder.toString())).toAbsolutePath());
         final List<BenchmarkExecution> steps = manual.steps();
-        final String from = folder.earlierBuild(steps, settings.word("FROM", ""));
         final int pending = folder.pending(steps).size();
         System.out.println("RUN=" + folder.path() + ": " + pending + " of " + steps.size() + " steps to measure");
 
         if (pending > 0) {
-            try (Cleanup cleanup = new Cleanup()) {
-                final Build earlier = from.isEmpty() ? null : earlierBuild(from, cleanup);
-                new StepRunner(folder, current, earlier).run(steps);
-            }
+            new StepRunner(folder, current).run(steps);
         }
         manual.write(folder.read(steps), folder.path().resolve(ManualFigures.CURVE));
-        System.out.println("Wrote the page, its picture, the README's figures and sizing in " + manual.repository());
-    }
-
-    private static Build earlierBuild(final String from, final Cleanup cleanup)
-            throws IOException, InterruptedException {
-        System.out.println("Preparing the earlier build " + from);
-        return new Build(BuildRunner.Access.CLASSES.locate(from, cleanup).home());
+        System.out.println("Wrote the tables, the chart, the README's figures and sizing in " + manual.repository());
     }
 }

@@ -44,22 +44,6 @@ record RunFolder(Path path) {
     }
 
     /**
-     * Returns the build to compare with: the given one, or else the one that the run began with; empty for none.
-     *
-     * @throws IllegalStateException if one is given, but the run began without.
-     */
-    String earlierBuild(final List<BenchmarkExecution> steps, final String given) throws IOException {
-        final Set<String> recorded = read(steps).fact("from");
-        if (given.isEmpty()) {
-            return recorded.stream().findFirst().orElse("");
-        }
-        if (recorded.isEmpty() && pending(steps).size() < steps.size()) {
-            throw new IllegalStateException(path + " was measured without FROM: set RUN to a new folder");
-        }
-        return given;
-    }
-
-    /**
      * Checks that the run may be continued under the given conditions.
      *
      * @throws IllegalStateException if a step was measured under others.

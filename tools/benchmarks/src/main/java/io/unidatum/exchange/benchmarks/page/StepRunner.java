@@ -12,12 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs the steps that a folder still lacks, one after another.
- *
- * @param earlier the build to compare with, or null.
- */
-record StepRunner(RunFolder folder, Build current, Build earlier) {
+/** Runs the steps that a folder still lacks, one after another. */
+record StepRunner(RunFolder folder, Build current) {
     /**
      * Runs all pending steps, even after one has failed, so that an unattended run gets as far as it can.
      *
@@ -28,10 +24,6 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         facts.put("machine", Machine.summary());
         facts.put("jdk", System.getProperty("java.vendor") + " " + Runtime.version());
         facts.put("postgres.home", Settings.ofEnvironment().word(InstalledPostgres.SETTING, "embedded"));
-        if (earlier != null) {
-            facts.put("from", earlier.commit());
-            facts.put("from.version", earlier.version());
-        }
         folder.requireSame(steps, facts);
         // The commit may differ, so that a run can go on after a benchmark is repaired. Each log names its own.
         facts.put("commit", current.commit());
@@ -53,15 +45,10 @@ record StepRunner(RunFolder folder, Build current, Build earlier) {
         final Map<String, String> facts = new HashMap<>(commonFacts);
         final Map<String, String> settings = new HashMap<>(step.settings());
         settings.put("SVG", folder.path().resolve(ManualFigures.CURVE).toString());
-        String command = step.command();
-        if (step.takesFrom()) {
-            settings.put("FROM", earlier == null ? "none" : earlier.home().toString());
-            command += earlier == null ? " FROM=none" : " FROM=COMMIT";
-        }
-        facts.put(step.name() + ".command", command);
+        facts.put(step.name() + ".command", step.command());
         facts.put("date", LocalDate.now(ZoneOffset.UTC).toString());
 
-        System.out.println(step.id() + ": " + command);
+        System.out.println(step.id() + ": " + step.command());
         final Path output = folder.begin(step, facts);
         final long startNs = System.nanoTime();
         if (current.run(List.of("bench", step.benchmark()), settings, output)) {

@@ -23,11 +23,9 @@ import java.util.regex.Pattern;
  * {{NAME range}}         the figure, followed by NAME_min and NAME_max
  * {{NAME ratio}}         the same for a comparison, if the NAME_rounds rounds show a difference
  * {{NAME text}}          a fact, such as the JDK
- * {{if NAME}}, {{end}}   on lines of their own: text that appears only if the run has that fact
  * </pre>
  */
 final class Template {
-    private static final Pattern CONDITIONAL = Pattern.compile("(?ms)^\\{\\{if (\\S+)}}\n(.*?)^\\{\\{end}}\n");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(.*?)}}");
     private static final MathContext PRECISION = new MathContext(3);
     private static final MathContext BUDGET_PRECISION = new MathContext(1, RoundingMode.CEILING);
@@ -46,11 +44,8 @@ final class Template {
      */
     static String render(final String text, final Results results) {
         final Template template = new Template(results);
-        final String chosen = CONDITIONAL
-                .matcher(text)
-                .replaceAll(block -> results.fact(block.group(1)).isEmpty() ? "" : "$2");
         final String filled = PLACEHOLDER
-                .matcher(chosen)
+                .matcher(text)
                 .replaceAll(placeholder -> Matcher.quoteReplacement(template.fill(placeholder.group(1))));
         if (!template.problems.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", template.problems));

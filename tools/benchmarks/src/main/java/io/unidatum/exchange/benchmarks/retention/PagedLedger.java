@@ -13,8 +13,8 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 
 /**
- * Migrates an empty database and fills it with trades in many markets, in the compact layout. It has no balances, since
- * no page reads them. The indexes of trades by account alone are dropped. Not thread safe.
+ * Migrates an empty database and fills it with trades in many markets, in the compact layout. Its balances are only the
+ * deposits, since no page reads their amounts. The indexes of trades by account alone are dropped. Not thread safe.
  */
 final class PagedLedger {
     /** The maker of 30 % and the taker of 15 % of the trades in every market. */

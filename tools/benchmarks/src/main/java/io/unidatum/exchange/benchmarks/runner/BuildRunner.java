@@ -156,7 +156,7 @@ public final class BuildRunner {
          *
          * @throws ComparisonException if the build is too old.
          */
-        public Distribution locate(final String from, final Cleanup cleanup) throws IOException, InterruptedException {
+        Distribution locate(final String from, final Cleanup cleanup) throws IOException, InterruptedException {
             return this == CLASSES ? BuildBenchmarks.locate(from, cleanup) : Distribution.earlier(from, cleanup);
         }
     }

@@ -65,6 +65,8 @@ INSERT INTO entry_rows (sequence, account_id, amount, booked_at, asset_id, entry
 SELECT sequence, unnest(ARRAY[-1, account_id]), unnest(ARRAY[-amount, amount]), credited_at, asset_id,
   unnest(ARRAY[1, 2]), 3
 FROM deposits;
+-- A page of entries learns from these rows which assets an account has held. It does not read the amounts.
+INSERT INTO balances SELECT account_id, asset_id, amount, 0, sequence FROM deposits;
 UPDATE journal_position SET (sequence, journal_time) = (SELECT sequence, traded_at FROM trades WHERE trade_id = $total);
 -- Archiving requires a clean reconciliation.
 INSERT INTO reconciliation_runs (started_at, finished_at, complete_history, sequence, balances, differences, report)

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualFiguresTest {
     private static final String README = "# Title\n\n## Figures\n%s\n\n## Licence\nApache\n";
     private static final String PLAN = "# Sizing\n\n## Plan\n%s\n\n## Timeouts\nshort\n";
-    private static final String SIZING = "docs/operators/sizing.md";
+    private static final String TABLE = "[begin-rate]: #\n%s\n[end-rate]: #\n";
+    private static final String PROSE = "# Benchmarks\n\n" + TABLE + "\nThe method.\n";
+    private static final String SIZING = "docs/operators/capacity.md";
     private static final String PAGE = "docs/contributors/benchmarks.md";
     private static final String DRILLS = "docs/contributors/drills.md";
     private static final String PICTURE = "docs/images/" + ManualFigures.CURVE;
@@ -27,22 +29,22 @@ class ManualFiguresTest {
     void createRepository() throws IOException {
         create("README.md", README.formatted("old"));
         create(SIZING, PLAN.formatted("old"));
-        create(PAGE, "old");
+        create(PAGE, PROSE.formatted("old"));
         create(DRILLS, Files.readString(Path.of("../..", DRILLS)));
         create(PICTURE, "old");
-        create("tools/benchmarks/page/benchmarks.template.md", "{{rate}} a second");
+        create("tools/benchmarks/page/tables.md", TABLE.formatted("{{rate}} a second"));
         create("tools/benchmarks/page/readme.template.md", "## Figures\n{{lag}} ms\n");
         create("tools/benchmarks/page/sizing.template.md", "## Plan\n{{rate * 2}} cores\n");
         results.add("FIGURE rate 7 1/s\n");
     }
 
     @Test
-    void shouldReplaceThePageThePictureAndOneSectionOfTheReadmeAndOfSizing() throws IOException {
+    void shouldReplaceTheTablesThePictureAndOneSectionOfTheReadmeAndOfSizing() throws IOException {
         results.add("FIGURE lag 2 ms\n");
 
         write();
 
-        assertThat(repository.resolve(PAGE)).hasContent("7 a second");
+        assertThat(repository.resolve(PAGE)).hasContent(PROSE.formatted("7 a second"));
         assertThat(repository.resolve(PICTURE)).hasContent("<svg/>");
         assertThat(repository.resolve("README.md")).hasContent(README.formatted("2 ms"));
         assertThat(repository.resolve(SIZING)).hasContent(PLAN.formatted("14 cores"));
@@ -64,7 +66,7 @@ class ManualFiguresTest {
     void shouldChangeNothingIfAFigureIsMissing() {
         assertThatThrownBy(this::write).hasMessageContaining("no figure lag");
 
-        assertThat(repository.resolve(PAGE)).hasContent("old");
+        assertThat(repository.resolve(PAGE)).hasContent(PROSE.formatted("old"));
         assertThat(repository.resolve(PICTURE)).hasContent("old");
         assertThat(repository.resolve("README.md")).hasContent(README.formatted("old"));
         assertThat(repository.resolve(SIZING)).hasContent(PLAN.formatted("old"));

@@ -20,14 +20,14 @@ class StepRunnerTest {
             cd "$(dirname "$0")/.."
             build=$(basename "$PWD")
             [ "$1" != --version ] || exec echo "exchange 1.0.0+$build"
-            echo "$build $2${FROM:+ from ${FROM##*/}}" >>../calls
+            echo "$build $2${FROM:+ from $FROM}" >>../calls
             echo "FIGURE $2.turns $TURNS turns"
             [ ! -e "../$2.broken" ]
             """;
 
     private static final String PLAN = """
-            whole  1  passed  path TURNS=3
-            small  2  unused  engine TURNS=5
+            whole  1  path TURNS=3 FROM=none
+            small  2  engine TURNS=5
             """;
 
     private static final List<BenchmarkExecution> STEPS = BenchmarkExecution.parse(PLAN);
@@ -39,30 +39,21 @@ class StepRunnerTest {
     private StepRunner runner;
 
     @BeforeEach
-    void createBuilds() throws IOException {
+    void createBuild() throws IOException {
         folder = new RunFolder(root.resolve("run"));
-        runner = new StepRunner(folder, build("new"), build("old"));
+        runner = new StepRunner(folder, build("new"));
     }
 
     @Test
-    void shouldPassTheEarlierBuildAndRecordTheSteps() throws Exception {
+    void shouldPassTheSettingsAndRecordTheSteps() throws Exception {
         runner.run(STEPS);
 
-        assertThat(calls()).containsExactly("new path from old", "new engine", "new engine");
+        assertThat(calls()).containsExactly("new path from none", "new engine", "new engine");
         final Results results = folder.read(STEPS);
         assertThat(results.rounds("engine.turns")).containsExactly(5.0, 5.0);
         assertThat(results.fact("commit")).containsExactly("new");
-        assertThat(results.fact("whole.command")).containsExactly("bench NAME=path TURNS=3 FROM=COMMIT");
+        assertThat(results.fact("whole.command")).containsExactly("bench NAME=path TURNS=3 FROM=none");
         assertThat(results.fact("version")).containsExactly("1.0.0");
-        assertThat(results.fact("from.version")).containsExactly("1.0.0");
-        assertThat(folder.earlierBuild(STEPS, "")).isEqualTo("old");
-    }
-
-    @Test
-    void shouldRunThisBuildAloneIfThereIsNoEarlierOne() throws Exception {
-        new StepRunner(folder, runner.current(), null).run(STEPS);
-
-        assertThat(calls()).containsExactly("new path from none", "new engine", "new engine");
     }
 
     @Test
@@ -74,7 +65,7 @@ class StepRunnerTest {
 
         runner.run(STEPS);
 
-        assertThat(calls()).containsExactly("new path from old");
+        assertThat(calls()).containsExactly("new path from none");
         assertThat(folder.read(STEPS).rounds("path.turns")).containsExactly(3.0);
     }
 
@@ -84,8 +75,12 @@ class StepRunnerTest {
         folder.complete(STEPS.get(0));
 
         assertThatThrownBy(() -> runner.run(STEPS)).hasMessageContaining("measured with machine [PDP-11]");
-        assertThatThrownBy(() -> folder.earlierBuild(STEPS, "old")).hasMessageContaining("measured without FROM");
         assertThat(root.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void shouldParseTheStepsOfTheManual() throws IOException {
+        assertThat(new ManualFigures(Path.of("../..")).steps()).isNotEmpty();
     }
 
     private List<String> calls() throws IOException {

@@ -61,15 +61,6 @@ class TemplateTest {
     }
 
     @Test
-    void shouldShowConditionalTextOnlyIfTheRunHasTheFact() {
-        final String template = "a\n{{if from}}\nagainst {{from text}}\n{{end}}\nb\n";
-        assertThat(render(template)).isEqualTo("a\nb\n");
-
-        results.add("FACT from 1a2b\n");
-        assertThat(render(template)).isEqualTo("a\nagainst 1a2b\nb\n");
-    }
-
-    @Test
     void shouldNameEverythingThatIsMissing() {
         results.add("FIGURE rate 1 1/s\nFIGURE share NaN x\n");
 
