@@ -51,7 +51,7 @@ prepare:
 # Some tests of these lanes read the distribution, which must not change meanwhile.
 4 5: | $(if $(filter quick,$(TIER)),,prepare)
 
-# These tests would starve the lanes, so they run afterwards: see the annotation UsesSharedExchange.
+# These tests would starve the lanes, so they run afterwards: see the annotation RunsAlone.
 alone: | $(LANES)
 	@.ci/lane alone $(OPTIONS) -pl tests/system '-Dgroups=$(TAG) & alone'
 
