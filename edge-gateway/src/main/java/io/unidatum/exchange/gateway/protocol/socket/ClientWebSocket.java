@@ -10,6 +10,7 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrameType;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,14 +70,22 @@ public class ClientWebSocket {
             }
         });
         socket.textMessageHandler(text -> handler.accept(text, age.onInput()));
-        socket.exceptionHandler(this::onUnreadableInput);
+        socket.exceptionHandler(failure -> onUnreadableInput(failure, this::close));
+    }
+
+    /**
+     * Refuses unreadable input until {@link #listen} is called, because even a paused socket decodes its frames. Must be
+     * called on the socket's own event loop.
+     */
+    public static void guardUntilListening(final ServerWebSocket socket) {
+        socket.exceptionHandler(failure -> onUnreadableInput(failure, socket::close));
     }
 
     /**
      * Closes at once, on the socket's own event loop, because Vert.x goes on to close with 1000. Netty names the code
      * for a bad frame. Vert.x names none for a message whose frames together are too large.
      */
-    private void onUnreadableInput(final Throwable failure) {
+    private static void onUnreadableInput(final Throwable failure, final BiConsumer<Short, String> close) {
         LOGGER.debug("event=websocket_error reason={}", failure.toString());
         if (failure instanceof IOException) {
             // The connection is gone, so no frame can be sent.
@@ -85,7 +94,7 @@ public class ClientWebSocket {
         final WebSocketCloseStatus status = failure instanceof CorruptedWebSocketFrameException corrupted
                 ? corrupted.closeStatus()
                 : WebSocketCloseStatus.MESSAGE_TOO_BIG;
-        close((short) status.code(), "MESSAGE_NOT_ACCEPTED");
+        close.accept((short) status.code(), "MESSAGE_NOT_ACCEPTED");
     }
 
     /** Applies back pressure, unless the socket is closing and only its remaining input matters. */

@@ -16,6 +16,7 @@ import io.unidatum.exchange.gateway.protocol.json.OrderService;
 import io.unidatum.exchange.gateway.protocol.socket.ClientAddress;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannel;
 import io.unidatum.exchange.gateway.protocol.socket.ClientChannels;
+import io.unidatum.exchange.gateway.protocol.socket.ClientWebSocket;
 import io.unidatum.exchange.gateway.protocol.socket.CloseFrameGuard;
 import io.unidatum.exchange.gateway.protocol.socket.SocketQuota;
 import io.unidatum.exchange.gateway.settings.GatewayLimits;
@@ -113,8 +114,7 @@ public final class WebSocketVerticle extends VerticleBase {
                         settings.serverOptions()
                                 .setMaxInitialLineLength(32_768)
                                 // With cleartext HTTP/2 enabled, Vert.x reports a connection only after its first
-                                // bytes, so a silent
-                                // connection would not be counted.
+                                // bytes, so a silent connection would not be counted.
                                 .setHttp2ClearTextEnabled(false)
                                 // Heartbeats prevent established WebSockets from reaching this timeout.
                                 .setIdleTimeout((int) limits.heartbeatInterval.toMillis() * IDLE_HEARTBEATS)
@@ -141,6 +141,7 @@ public final class WebSocketVerticle extends VerticleBase {
     public void accept(final HttpServerRequest request) {
         upgrade(request, (socket, peer) -> {
             CloseFrameGuard.install(request.connection());
+            ClientWebSocket.guardUntilListening(socket);
             peer.channel().inputAge().onSuspended();
             socket.pause();
             loop.runOnContext(done -> {

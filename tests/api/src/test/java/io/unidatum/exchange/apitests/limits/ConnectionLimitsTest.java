@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
@@ -171,6 +172,22 @@ class ConnectionLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {PAGE_PATH, "/", "/ws", "/stream", "/ws-api/v3"})
     void shouldCloseAnOversizedFrameWith1009(final String path) throws IOException {
+        assertThat(closeCodeAfterOversizedFrame(path)).isEqualTo(1009);
+    }
+
+    /** The REST port accepts the page's socket, and hands it over to the WebSocket server's event loop. */
+    @Test
+    void shouldCloseAnOversizedFrameWith1009DuringTheHandover() throws IOException {
+        final CompletableFuture<Void> release = new CompletableFuture<>();
+        gateway.webSocketLoop().runOnContext(done -> release.join());
+        try {
+            assertThat(closeCodeAfterOversizedFrame(PAGE_PATH)).isEqualTo(1009);
+        } finally {
+            release.complete(null);
+        }
+    }
+
+    private int closeCodeAfterOversizedFrame(final String path) throws IOException {
         final Socket socket = send(
                 portOf(path),
                 "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
@@ -186,7 +203,7 @@ class ConnectionLimitsTest {
 
         socket.getOutputStream().write(frame.array());
 
-        assertThat(closeCode(in)).isEqualTo(1009);
+        return closeCode(in);
     }
 
     private static int portOf(final String path) {
