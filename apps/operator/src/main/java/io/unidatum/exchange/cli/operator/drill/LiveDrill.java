@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** One drill of a running exchange: probes, the operator's fault, the recovery, and the checks. Not thread safe. */
@@ -69,7 +68,7 @@ final class LiveDrill {
         if (!timeline.problems().isEmpty()) {
             throw new UserError("a further fault could stop the exchange: " + String.join(", ", timeline.problems()));
         }
-        market = ProbeMarket.choose(api, options.market, options.price());
+        market = ProbeMarket.choose(api, waits, options.market, options.price());
         account = ProbeAccount.vet(api, market);
         firstSequence = records.journalEnd();
         probes = new Probes(api, market, account, console);
@@ -193,18 +192,17 @@ final class LiveDrill {
         waits.fetch(CLOSED, timeout, this::awaitExpiry, verdict)
                 .ifPresent(
                         open -> verdict.check(CLOSED, open == 0, Plural.of(open, "order is", "orders are") + " open"));
-        waits.fetch(UNTOUCHED, timeout, () -> account.change(probes.lastSequence()), verdict)
+        waits.fetch(UNTOUCHED, timeout, this::readAccountChange, verdict)
                 .ifPresent(change -> verdict.check(UNTOUCHED, change.stream().toList()));
     }
 
     /** Returns the number of open orders, once there is none or all probes should have expired. */
-    private int awaitExpiry() throws IOException, InterruptedException {
-        int open = account.openOrders(probes.lastSequence());
-        for (long second = 0; open > 0 && second < Probes.MAX_FLIGHT.toSeconds(); second++) {
-            TimeUnit.SECONDS.sleep(1);
-            open = account.openOrders(probes.lastSequence());
-        }
-        return open;
+    private int awaitExpiry() throws IOException {
+        return waits.read(Probes.MAX_FLIGHT, () -> account.openOrders(probes.lastSequence()), open -> open == 0);
+    }
+
+    private Optional<String> readAccountChange() throws IOException {
+        return waits.read(SERVICE_LIMIT, () -> account.change(probes.lastSequence()), change -> true);
     }
 
     private Optional<String> stopReason() {

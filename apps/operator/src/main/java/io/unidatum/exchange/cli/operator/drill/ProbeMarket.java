@@ -8,6 +8,7 @@ import io.unidatum.exchange.protocol.Decimal8;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,13 +23,16 @@ record ProbeMarket(String symbol, String quote, BigDecimal price, BigDecimal qua
     /** Probing stops when the market has fallen to this multiple of the probes' price. */
     private static final BigDecimal TOO_NEAR = new BigDecimal("1.5");
 
+    /** A gateway marks its books as stale for a moment after any pause. */
+    private static final Duration STALE_LIMIT = Duration.ofSeconds(10);
+
     /**
      * Chooses the terms from the API's data.
      *
      * @param givenPrice the operator's price, or null.
      * @throws UserError if probes would not be safe in this market.
      */
-    static ProbeMarket choose(final PublicApi api, final String symbol, final BigDecimal givenPrice)
+    static ProbeMarket choose(final PublicApi api, final Waits waits, final String symbol, final BigDecimal givenPrice)
             throws IOException {
         final JsonNode market = api.get("/market/symbols")
                 .path("symbols")
@@ -36,7 +40,9 @@ record ProbeMarket(String symbol, String quote, BigDecimal price, BigDecimal qua
                 .filter(each -> inPath(each.path("symbol").asText()).equalsIgnoreCase(inPath(symbol)))
                 .findFirst()
                 .orElseThrow(() -> new UserError("there is no market " + symbol));
-        return choose(market, MarketPrices.read(api, market.path("symbol").asText()), givenPrice);
+        final String name = market.path("symbol").asText();
+        final MarketPrices now = waits.read(STALE_LIMIT, () -> MarketPrices.read(api, name), read -> !read.isStale());
+        return choose(market, now, givenPrice);
     }
 
     static ProbeMarket choose(final JsonNode market, final MarketPrices now, final BigDecimal givenPrice) {

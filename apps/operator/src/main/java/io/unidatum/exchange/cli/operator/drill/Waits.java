@@ -3,6 +3,7 @@ package io.unidatum.exchange.cli.operator.drill;
 import io.unidatum.exchange.cli.operator.admin.action.Durations;
 import io.unidatum.exchange.runtime.Daemons;
 import io.unidatum.exchange.runtime.verdict.Verdict;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,14 +13,21 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** The drill's waits. Each has a limit, and all end at once when the operator interrupts the drill. Thread safe. */
 final class Waits {
     static final String INTERRUPTED = "the drill was interrupted";
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration READ_INTERVAL = Duration.ofMillis(500);
 
     private volatile boolean isInterrupted;
+
+    /** A request that is safe to repeat. */
+    interface Read<T> {
+        T get() throws IOException;
+    }
 
     void interrupt() {
         isInterrupted = true;
@@ -39,6 +47,28 @@ final class Waits {
             LockSupport.parkNanos(POLL_NS);
         }
         return true;
+    }
+
+    /**
+     * Repeats a read that fails or whose result is not final, because a gateway may still be catching up. Once the time
+     * is up, the outcome is that of one last read.
+     */
+    <T> T read(final Duration limit, final Read<T> read, final Predicate<T> isFinal) throws IOException {
+        final long startNs = System.nanoTime();
+        while (true) {
+            final boolean isLast = isInterrupted || System.nanoTime() - startNs >= limit.toNanos();
+            try {
+                final T result = read.get();
+                if (isLast || isFinal.test(result)) {
+                    return result;
+                }
+            } catch (final IOException ex) {
+                if (isLast) {
+                    throw ex;
+                }
+            }
+            until(READ_INTERVAL, () -> false);
+        }
     }
 
     /** Fetches what a check needs. If that fails or takes too long, the check is recorded as unknown. */
