@@ -29,6 +29,7 @@ class FullWindowTest {
             try (ClusterClient gateway = connect(cluster, WINDOW);
                     ClusterClient other = connect(cluster, 2)) {
                 cancel(gateway).join();
+                other.journalEnd(TIMEOUT_NS).join();
 
                 // The stalled disk lets the whole window leave before the first response arrives.
                 cluster.holdDisk(0, true);

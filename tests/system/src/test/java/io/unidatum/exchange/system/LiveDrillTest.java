@@ -18,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,8 +71,7 @@ class LiveDrillTest {
     void shouldPassTheManualsExampleAcrossTheLeadersDeath() throws Exception {
         place("buy", "100");
         awaitBid(true);
-        final String leader = exchange.cluster().leader(TIMEOUT);
-        final long pid = exchange.processes().pid(leader);
+        final Map<String, Long> pids = exchange.processes().all();
         final String example = Pattern.compile("(?s)```bash\n(.*?)```")
                 .matcher(Files.readString(PAGE))
                 .results()
@@ -82,7 +83,11 @@ class LiveDrillTest {
                 .replace(" USD ", " BTC "));
 
         assertExit(0);
-        assertThat(exchange.processes().isRestarted(leader, pid)).isTrue();
+        // The leader may have changed while the drill was starting.
+        final Matcher victim = Pattern.compile("The leader is node (\\d)").matcher(output());
+        assertThat(victim.find()).as(output()).isTrue();
+        final String leader = "node-" + victim.group(1);
+        assertThat(exchange.processes().isRestarted(leader, pids.get(leader))).isTrue();
         assertThat(output()).contains("FIGURE drill.live.lost 0 ", "FIGURE drill.live.doubled 0 ");
         assertThat(report())
                 .contains("<h1>Drill live: nothing is wrong</h1>", leader.replace('-', ' ') + " does not answer")

@@ -72,13 +72,13 @@ final class MatchingService {
 
     /** Runs the page's commands, and also {@code status} as on a host where {@code run} has started nothing. */
     static void assertCommandsSucceed(final RunningExchange exchange) {
-        await().atMost(TIMEOUT).until(exchange::isHealthy);
         final List<String> commands = PAGE.code().stream()
                 .filter(line -> line.startsWith("exchange ") && !line.equals("exchange run"))
                 .distinct()
                 .toList();
         assertThat(commands).contains("exchange status", "exchange reconcile", "exchange backups --once");
         for (final String command : commands) {
+            await().atMost(TIMEOUT).until(exchange::isHealthy);
             exchange.run(0, command.substring("exchange ".length()).split(" "));
         }
 
@@ -88,6 +88,7 @@ final class MatchingService {
         host.put("GATEWAY_STATUS", exchange.host() + ":" + exchange.ports().rest(0));
         host.put("LEDGER_STATUS", exchange.host() + ":" + exchange.ports().ledgerStatus(0));
         host.put("BACKUP_STATUS", "none");
+        await().atMost(TIMEOUT).until(exchange::isHealthy);
         assertThat(InProcessCommand.run(SettingSource.load(host, "status"), 0, "status"))
                 .contains("gateway", "ledger", "The exchange is healthy")
                 .doesNotContain("market-data", "accounts");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @UsesSharedExchange
 class TradeFeedPageTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final String SYMBOL = "USD/BTC";
+    private static final String SYMBOL = "USD/ETH";
     private static final String EXAMPLE_SEQUENCE = "4711";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -154,8 +154,8 @@ class TradeFeedPageTest {
 
     /** Makes one trade, and returns the last sequence of the taker's command. */
     private long trade() {
-        place(1071, "sell");
-        return Long.parseLong(place(1072, "buy").text("sequence"));
+        place(1073, "sell");
+        return Long.parseLong(place(1074, "buy").text("sequence"));
     }
 
     private RestResponse place(final long account, final String side) {

@@ -300,8 +300,7 @@ class PublicMarketDataTest {
                     ctx.binary.port = 0;
                     ctx.neighbours.feeds = List.of();
                 });
-                RawBinaryClient binary = new RawBinaryClient(awaitBooks(alone).binaryPort());
-                WsClient own = WsClient.connect(alone.webSocketPort());
+                WsClient own = WsClient.connect(awaitBooks(alone).webSocketPort());
                 WsClient spot = WsClient.connect(alone.webSocketPort(), "/stream")) {
             final RestClient client = SANDBOX.rest(alone);
             for (final String path :
@@ -316,8 +315,8 @@ class PublicMarketDataTest {
             }
             assertThat(client.get("/api/v3/ticker/bookTicker?symbol=ETH27USD").status())
                     .isEqualTo(200);
-            assertThat(client.get("/api/v1/market/ETH27-USD/orderbook").json().has("stale"))
-                    .isFalse();
+            await().until(() ->
+                    !client.get("/api/v1/market/ETH27-USD/orderbook").json().has("stale"));
 
             own.send("{\"type\":\"subscribe\",\"symbol\":\"ETH27/USD\",\"channel\":\"ticker\"}");
             assertThat(own.next("error").toString()).contains("TICKERS_OFF", cause);
@@ -334,10 +333,13 @@ class PublicMarketDataTest {
             spot.send("{\"method\":\"SUBSCRIBE\",\"id\":2,\"params\":[\"eth27usd@bookTicker\"]}");
             assertThat(spot.next().has("result")).isTrue();
 
-            assertThat(result(binary.write(subscribe(SYMBOL, DataChannel.TICKER, 0))))
-                    .isEqualTo(SubscriptionResult.UNKNOWN_CHANNEL);
-            assertThat(result(binary.write(subscribe(SYMBOL, DataChannel.TRADES, 0))))
-                    .isEqualTo(SubscriptionResult.SUBSCRIBED);
+            // The port closes a connection that stays silent, so this one is opened last.
+            try (RawBinaryClient binary = new RawBinaryClient(alone.binaryPort())) {
+                assertThat(result(binary.write(subscribe(SYMBOL, DataChannel.TICKER, 0))))
+                        .isEqualTo(SubscriptionResult.UNKNOWN_CHANNEL);
+                assertThat(result(binary.write(subscribe(SYMBOL, DataChannel.TRADES, 0))))
+                        .isEqualTo(SubscriptionResult.SUBSCRIBED);
+            }
         }
     }
 
