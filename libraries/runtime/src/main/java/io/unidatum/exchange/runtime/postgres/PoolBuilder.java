@@ -60,6 +60,8 @@ public final class PoolBuilder {
     /** Replaces connections after this time, which must be at least 30 s. The default is 30 minutes. */
     public PoolBuilder maxLifetime(final Duration lifetime) {
         config.setMaxLifetime(lifetime.toMillis());
+        // The lifetime also ends idle connections, and HikariCP warns of an idle timeout that is longer.
+        config.setIdleTimeout(0);
         return this;
     }
 
