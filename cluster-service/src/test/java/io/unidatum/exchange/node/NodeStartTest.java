@@ -9,6 +9,7 @@ import io.unidatum.exchange.fixtures.cluster.ExchangeTestCluster;
 import io.unidatum.exchange.node.journal.JournalException;
 import io.unidatum.exchange.protocol.JournalLayout;
 import io.unidatum.exchange.runtime.health.HealthStatus;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node's start-up, start-up errors and shutdown. */
+@Slow
 @Timeout(60)
 class NodeStartTest {
     @RegisterExtension

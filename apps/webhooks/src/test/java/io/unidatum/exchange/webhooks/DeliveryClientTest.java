@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The transport records the requested address, and always connects to this test's own server instead. */
+@Slow
 class DeliveryClientTest {
     private static final String HOST = "hooks.example.test";
     private static final String PUBLIC = "11.0.0.1";
@@ -155,7 +156,6 @@ class DeliveryClientTest {
     }
 
     @Test
-    @Slow
     void shouldTryTheNextAddress() throws DeliveryException {
         resolveTo(UNREACHABLE, PUBLIC);
 

@@ -66,6 +66,7 @@ class PinnedLogTest {
 
     @ParameterizedTest
     @MethodSource("files")
+    @Slow
     void shouldWriteTheJournalAndTheSnapshotThatTheReleaseWrote(final String release) {
         logsOf(release).forEach(PinnedLogTest::replayFromStart);
     }
@@ -78,12 +79,14 @@ class PinnedLogTest {
 
     @ParameterizedTest
     @MethodSource("features")
+    @Slow
     void shouldHoldTheFeaturesOfItsEncodingVersion(final String release, final int version, final List<String> names) {
         assertThat(LogFeatures.of(logsOf(release), version)).contains("Trade").containsAll(names);
     }
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Slow
     void shouldKeepHaltsAcrossTheSwitchToAServedVersionAndASnapshot(final String release) {
         for (final PinnedLog log : logsOf(release)) {
             final ExchangeStateMachine machine = replayFromSnapshot(log);

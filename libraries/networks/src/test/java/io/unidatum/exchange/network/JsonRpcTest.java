@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class JsonRpcTest {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final ExecutorService executor = Executors.newCachedThreadPool();
@@ -84,7 +85,6 @@ class JsonRpcTest {
 
     @ParameterizedTest
     @CsvSource({"401,'',refuses the credentials", "403,'',rpcwhitelist", "503,Work queue depth exceeded,rpcworkqueue"})
-    @Slow
     void shouldExplainTheRefusalsOfABitcoinNode(final int status, final String body, final String advice) {
         answer(status, body);
         assertRefused(advice);

@@ -9,6 +9,7 @@ import io.unidatum.exchange.drills.exchange.LedgerQueries;
 import io.unidatum.exchange.drills.exchange.RunningExchange;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.Trader;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands and the SQL of {@code trade-feed.md}, and expects the same trades from both. */
+@Slow
 @UsesSharedExchange
 class TradeFeedPageTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.unidatum.exchange.cli.operator.admin.action.OperatorRole;
+import io.unidatum.exchange.testing.Slow;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,6 +102,7 @@ class AuditServiceTest {
     }
 
     @Test
+    @Slow
     void shouldReadALongLogInBoundedParts() throws IOException {
         final long count = 60_000;
         try (BufferedWriter out = Files.newBufferedWriter(file)) {

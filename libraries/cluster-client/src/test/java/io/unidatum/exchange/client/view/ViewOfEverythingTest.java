@@ -10,6 +10,7 @@ import io.unidatum.exchange.testing.property.Property;
 import org.junit.jupiter.api.Test;
 
 /** Tests the view with random commands of every kind, in both encoding versions. */
+@Slow
 class ViewOfEverythingTest {
     @Test
     void shouldMatchTheStateMachineInAShortRun() {
@@ -17,26 +18,22 @@ class ViewOfEverythingTest {
     }
 
     @Test
-    @Slow
     void shouldMatchTheStateMachine() {
         Property.tries(23).check(seeds(), seed -> check(seed, EncodingVersions.LAST));
     }
 
     @Test
-    @Slow
     void shouldMatchTheStateMachineBeforeTheSwitchToEncodingVersion3() {
         Property.tries(5).check(seeds(), seed -> check(seed, 2));
     }
 
     @Test
-    @Slow
     void shouldMatchTheStateMachineBeforeTheSwitchToEncodingVersion2() {
         Property.tries(5).check(seeds(), seed -> check(seed, 1));
     }
 
     /** Most trailing stops live for only a few steps, so the other tests rarely see one that has moved. */
     @Test
-    @Slow
     void shouldMoveTrailingStopsAsTheStateMachineDoes() {
         Property.tries(10).check(seeds(), seed -> check(seed, EncodingVersions.LAST, 200, 5));
     }

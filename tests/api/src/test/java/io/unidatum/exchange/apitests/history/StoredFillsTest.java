@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.unidatum.exchange.apitests.fixtures.Books;
 import io.unidatum.exchange.apitests.fixtures.RestClient;
 import io.unidatum.exchange.apitests.fixtures.Sandbox;
+import io.unidatum.exchange.testing.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows fills through the ledger into pages and a file. {@link HistoryOverRestTest} has the other cases. */
+@Slow
 class StoredFillsTest {
     @RegisterExtension
     static final Sandbox SANDBOX = new Sandbox(40);

@@ -17,6 +17,7 @@ import io.unidatum.exchange.gateway.core.market.PooledSnapshots;
 import io.unidatum.exchange.gateway.core.share.FairPool;
 import io.unidatum.exchange.gateway.protocol.fix.session.FixPurpose;
 import io.unidatum.exchange.runtime.Daemons;
+import io.unidatum.exchange.testing.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -41,6 +42,7 @@ import quickfix.Message;
  * Blocks a firm's share of the threads for large answers. Its large reads must then wait, which shows that no other
  * thread builds them, while orders and other reads go on.
  */
+@Slow
 @Timeout(120)
 class LargeAnswersTest {
     @RegisterExtension

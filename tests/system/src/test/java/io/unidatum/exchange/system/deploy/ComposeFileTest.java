@@ -6,6 +6,7 @@ import io.unidatum.exchange.cli.ExchangeCommand;
 import io.unidatum.exchange.cli.settings.ContainerSetting;
 import io.unidatum.exchange.cli.settings.SettingSource;
 import io.unidatum.exchange.cli.settings.SettingTable;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** Static checks of the compose file. {@code make test-containers} runs the checks that need a container engine. */
+@Slow
 class ComposeFileTest {
     /** Commands that no container runs. A single-host deployment has no second site. */
     private static final Set<String> ELSEWHERE = Set.of("run", "preflight", "standby", "promote");

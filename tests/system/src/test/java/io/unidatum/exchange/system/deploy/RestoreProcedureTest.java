@@ -43,6 +43,7 @@ class RestoreProcedureTest {
     }
 
     @Test
+    @Slow
     void shouldUpgradeTheRestoredDataBeforeAnyOtherCommand() throws Exception {
         assertThat(restore(Map.of("FAIL_AT", "upgrade"))).contains("is upgraded to 13", "the restore is unfinished");
 
@@ -58,12 +59,14 @@ class RestoreProcedureTest {
     }
 
     @Test
+    @Slow
     void shouldFinishAlthoughTheReconciliationIsNotClean() throws Exception {
         assertThat(restore(Map.of("FAIL_AT", "reconcile"))).contains("its reconciliation is not clean");
         assertThat(folder.resolve("restores/unfinished")).doesNotExist();
     }
 
     @Test
+    @Slow
     void shouldRepeatAtTheEndThatTheListOfLossesIsIncomplete() throws Exception {
         final String output = restore(Map.of());
 
@@ -71,6 +74,7 @@ class RestoreProcedureTest {
     }
 
     @Test
+    @Slow
     void shouldSaveTheOldDatabaseOrSayThatItCannotIfOnlyPostgresIsRestored() throws Exception {
         restore(Map.of("FAIL_AT", "settlement"), "--postgres-only");
         assertThat(unfinishedRecord().resolve("ledger.sql")).exists();
@@ -82,6 +86,7 @@ class RestoreProcedureTest {
 
     @ParameterizedTest
     @CsvSource({"15, Trade, false", "15, ApiKeyChanged, true", "0, Trade, true", "unreadable, Trade, true"})
+    @Slow
     void shouldTellAdoptIfTheOldDatabaseLacksChangesOfPermissions(
             final String ledger, final String lastEvent, final boolean isIncomplete) throws Exception {
         Files.writeString(folder.resolve("postgres/sequence"), ledger);

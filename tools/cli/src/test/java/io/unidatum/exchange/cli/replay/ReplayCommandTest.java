@@ -47,6 +47,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void allRowsMatchTheModelWhenTheBookIsSeeded() throws IOException {
         new LobsterModel(1, true).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =
@@ -86,6 +87,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void reportsAndCancelsTheOpenOrdersOfTestAccounts() throws IOException {
         try (VertxRestDriver rest = VertxRestDriver.pooled("127.0.0.1", exchange.restPort(), 1, UserError::new)) {
             final ObjectNode order = JsonNodeFactory.instance
@@ -107,6 +109,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Slow
     void replaysWithoutABook() throws IOException {
         new LobsterModel(4, true).run(300).write(messages, book);
         final ExchangeRig.Run run = exchange.run("replay", messages.toString(), "--size-unit", "0.1");

@@ -103,6 +103,7 @@ class CamtFileTest {
     }
 
     @Test
+    @Slow
     void shouldReadTheMostPaymentsOfOrdinarySize() {
         final String entries = IntStream.range(0, Statement.MAX_ROWS)
                 .mapToObj(i -> PAYMENT.replace("A1", "A" + i) + " ".repeat(2_000))
@@ -182,6 +183,7 @@ class CamtFileTest {
     }
 
     @Test
+    @Slow
     void shouldNameTheCauseOfAFileThatItCannotRead() {
         final String file = statement(PAYMENT);
 

@@ -40,6 +40,7 @@ import io.unidatum.exchange.sbe.session.OrderUpdateDecoder;
 import io.unidatum.exchange.sbe.session.OrderUpdateEncoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateDecoder;
 import io.unidatum.exchange.sbe.snapshot.OrderStateEncoder;
+import io.unidatum.exchange.testing.Slow;
 import io.unidatum.exchange.testing.property.Property;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.Test;
  * Sends random terms and states through each of their mappings, and fails if one drops or confuses a field. A new field
  * is covered at once, because the tests name only the fields that a format leaves out on purpose.
  */
+@Slow
 class OrderRoundTripTest {
     private static final int TRIES = 200;
     private static final long ORDER_ID = 7;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.ledger.held.RecoveryPause;
+import io.unidatum.exchange.testing.Slow;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.Connection;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class RestoredLedgerTest {
     private static final String SUB_ACCOUNT = """
             INSERT INTO accounts (account_id, master_account, name, status, fee_tier, max_open_orders,

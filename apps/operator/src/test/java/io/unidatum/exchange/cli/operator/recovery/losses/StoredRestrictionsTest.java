@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.fixtures.postgres.TestPostgres;
 import io.unidatum.exchange.runtime.postgres.Migrations;
+import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a recovery takes away in PostgreSQL, both if it can read the replaced database and if it cannot. */
+@Slow
 class StoredRestrictionsTest {
     private static final TestPostgres.Preparation BACKUP = (postgres, database) -> {
         Migrations.apply(postgres.connections(database), "people");
