@@ -1,6 +1,7 @@
 package io.unidatum.exchange.runtime;
 
 import com.glaforge.i18n.io.SmartEncodingInputStream;
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -45,7 +46,8 @@ public final class TextFile {
 
     /** Opens a file of any length. Its first MiB decides the encoding. */
     public static Reader open(final Path file) throws IOException {
-        return decode(Files.newInputStream(file), SAMPLE_BYTES);
+        // The decoder reads one byte at a time beyond its sample.
+        return decode(new BufferedInputStream(Files.newInputStream(file)), SAMPLE_BYTES);
     }
 
     /** Opens a file's content. All of it decides the encoding. */
