@@ -12,7 +12,6 @@ import io.unidatum.exchange.driver.FreePorts;
 import io.unidatum.exchange.driver.RestRequest;
 import io.unidatum.exchange.driver.RestResponse;
 import io.unidatum.exchange.driver.VertxRestDriver;
-import io.unidatum.exchange.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +60,6 @@ class SimulatedTradersTest {
     }
 
     @Test
-    @Slow
     void shouldFillANewcomerInEveryMarketAndKeepOrdersBoundedAcrossRestarts() {
         for (int restart = 0; restart < 4; restart++) {
             final TradingRounds rounds = new TradingRounds(new Random(restart), events::add);
@@ -100,7 +98,6 @@ class SimulatedTradersTest {
     }
 
     @Test
-    @Slow
     void shouldFailOverToTheNextGatewayAndCancelTheQuotesWhenClosed() throws InterruptedException {
         final List<Integer> ports = List.of(FreePorts.basePort(1), exchange.restPort());
         try (SimulatedTraders traders =

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class ReplayCommandTest {
     private static final int MESSAGES = 2_000;
 
@@ -47,7 +48,6 @@ class ReplayCommandTest {
     }
 
     @Test
-    @Slow
     void allRowsMatchTheModelWhenTheBookIsSeeded() throws IOException {
         new LobsterModel(1, true).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =
@@ -59,7 +59,6 @@ class ReplayCommandTest {
     }
 
     @Test
-    @Slow
     void eachRowMatchesTheModelWhenBookBeginsEmpty() throws IOException {
         new LobsterModel(2, false).run(MESSAGES).write(messages, book);
         final ExchangeRig.Run run =
@@ -87,7 +86,6 @@ class ReplayCommandTest {
     }
 
     @Test
-    @Slow
     void reportsAndCancelsTheOpenOrdersOfTestAccounts() throws IOException {
         try (VertxRestDriver rest = VertxRestDriver.pooled("127.0.0.1", exchange.restPort(), 1, UserError::new)) {
             final ObjectNode order = JsonNodeFactory.instance
@@ -109,7 +107,6 @@ class ReplayCommandTest {
     }
 
     @Test
-    @Slow
     void replaysWithoutABook() throws IOException {
         new LobsterModel(4, true).run(300).write(messages, book);
         final ExchangeRig.Run run = exchange.run("replay", messages.toString(), "--size-unit", "0.1");

@@ -217,7 +217,6 @@ class PromoteCommandTest {
 
     @Test
     @Order(11)
-    @Slow
     void shouldNotAssumeThatASiteIsOffWhileItRenewsItsLease() throws Exception {
         lease.close();
         sites.first.abort(0);
@@ -254,7 +253,6 @@ class PromoteCommandTest {
 
     @Test
     @Order(13)
-    @Slow
     void shouldPausePaymentsUntilTheTreasuryReleasesThem() throws SQLException {
         try (Connection ledger =
                 sites.replica.getDatabase("postgres", PreparedData.TEMPLATE).getConnection()) {
