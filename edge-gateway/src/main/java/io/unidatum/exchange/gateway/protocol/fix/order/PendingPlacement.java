@@ -11,7 +11,6 @@ import io.unidatum.exchange.sbe.order.RejectReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import quickfix.Message;
 
@@ -24,7 +23,7 @@ final class PendingPlacement {
     /** The time after which a command with an unknown outcome has either been executed or can no longer be executed. */
     private static final Duration DOUBT = OrderEntry.DEDUPLICATION_WINDOW.plusSeconds(2);
 
-    private static final Executor NEXT_CLOCK_CHECK = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+    private static final long CLOCK_CHECK_MS = 500;
 
     /**
      * How long a lookup that found no order remains valid. With an older result, the order could have been placed since
@@ -177,7 +176,8 @@ final class PendingPlacement {
     /** Commands expire by the cluster's clock, so a local timer is not enough. */
     private void resolveAt(final long clusterTimeNs) {
         if (session.clusterTimeNs() < clusterTimeNs) {
-            NEXT_CLOCK_CHECK.execute(() -> session.client().execute(() -> resolveAt(clusterTimeNs)));
+            CompletableFuture.delayedExecutor(CLOCK_CHECK_MS, TimeUnit.MILLISECONDS, session.client()::execute)
+                    .execute(() -> resolveAt(clusterTimeNs));
             return;
         }
         session.find(placement)
