@@ -74,8 +74,8 @@ public class ClientWebSocket {
     }
 
     /**
-     * Refuses unreadable input until {@link #listen} is called, because even a paused socket decodes its frames. Must be
-     * called on the socket's own event loop.
+     * Refuses unreadable input until {@link #listen} is called, because even a paused socket decodes its frames. Must
+     * be called on the socket's own event loop.
      */
     public static void guardUntilListening(final ServerWebSocket socket) {
         socket.exceptionHandler(failure -> onUnreadableInput(failure, socket::close));
