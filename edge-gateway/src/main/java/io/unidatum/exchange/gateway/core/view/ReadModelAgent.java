@@ -236,7 +236,7 @@ public final class ReadModelAgent implements Agent {
         expire(nowNs);
         final JournalReaderStatus now = follower.status();
         if (follower.isLoaded() && !isLoaded) {
-            status = ReadModelStatus.awaitingUpgrade(view.sequence(), view.time());
+            status = belowServedVersion(now);
         } else if (follower.isLoaded()) {
             final boolean isPast = !caughtUp || age.state(nowNs) == ViewAge.State.CATCHING_UP;
             status = new ReadModelStatus(
@@ -254,6 +254,15 @@ public final class ReadModelAgent implements Agent {
         } else if (now.fault() == null) {
             status = ReadModelStatus.none(sequence, status.timeNs(), now.problem());
         }
+    }
+
+    /** An upgrade is known to be missing only at the journal's end, because any later event may raise the version. */
+    private ReadModelStatus belowServedVersion(final JournalReaderStatus reader) {
+        if (reader.live() || reader.lagBytes() == 0) {
+            return ReadModelStatus.awaitingUpgrade(view.sequence(), view.time());
+        }
+        final String problem = reader.problem().isEmpty() ? CATCHING_UP : reader.problem();
+        return ReadModelStatus.none(view.sequence(), view.time(), problem);
     }
 
     private boolean isAuthorised() {

@@ -36,21 +36,8 @@ class ReadModelAgentTest {
                 order = ExchangeTestCluster.accept(
                         gateway, TestCommands.limitOrder(ACCOUNT, ExchangeTestCluster.DEC_USD, Side.BUY, ONE, ONE));
             }
-            final ClusterClientContext ctx = new ClusterClientContext();
-            ctx.members = cluster.members();
-            ctx.key = cluster.gatewayKey();
-            ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
-            try (ClusterClient client = ClusterClient.launch(ctx)) {
-                final ReadModelAgent agent = new ReadModelAgent(
-                        cluster.members(),
-                        cluster.clientAeronDirectoryName(),
-                        "127.0.0.1",
-                        new ExchangeView(),
-                        List.of(),
-                        loaded -> CompletableFuture.completedFuture(null),
-                        () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),
-                        cluster.gatewayKey().publicKeyHex());
-                agent.onStart();
+            try (ClusterClient client = connect(cluster)) {
+                final ReadModelAgent agent = start(cluster, client);
                 step(agent, "an image", () -> agent.status().sequence() > 0);
 
                 assertThat(agent.status().ready()).isFalse();
@@ -68,6 +55,47 @@ class ReadModelAgentTest {
                 agent.onClose();
             }
         }
+    }
+
+    /** The journal begins at a low encoding version, which its first commands raise. */
+    @Test
+    void shouldNotAskForAnUpgradeThatTheRestOfTheJournalContains() {
+        try (ExchangeTestCluster cluster = ExchangeTestCluster.launch(1)) {
+            cluster.bootstrap(1);
+            try (ClusterClient client = connect(cluster)) {
+                final ReadModelAgent agent = start(cluster, client);
+                try {
+                    step(agent, "the journal's end", () -> {
+                        assertThat(agent.status().awaitsUpgrade()).isFalse();
+                        return agent.status().ready();
+                    });
+                } finally {
+                    agent.onClose();
+                }
+            }
+        }
+    }
+
+    private static ClusterClient connect(final ExchangeTestCluster cluster) {
+        final ClusterClientContext ctx = new ClusterClientContext();
+        ctx.members = cluster.members();
+        ctx.key = cluster.gatewayKey();
+        ctx.aeronDirectoryName = cluster.clientAeronDirectoryName();
+        return ClusterClient.launch(ctx);
+    }
+
+    private static ReadModelAgent start(final ExchangeTestCluster cluster, final ClusterClient client) {
+        final ReadModelAgent agent = new ReadModelAgent(
+                cluster.members(),
+                cluster.clientAeronDirectoryName(),
+                "127.0.0.1",
+                new ExchangeView(),
+                List.of(),
+                loaded -> CompletableFuture.completedFuture(null),
+                () -> client.journalEnd(TimeUnit.SECONDS.toNanos(5)),
+                cluster.gatewayKey().publicKeyHex());
+        agent.onStart();
+        return agent;
     }
 
     /** Queries pile up while the agent is not stepped. */
