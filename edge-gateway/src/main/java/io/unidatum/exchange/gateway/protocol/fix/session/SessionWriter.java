@@ -117,10 +117,10 @@ final class SessionWriter implements AutoCloseable {
         isClosing = true;
         try {
             thread.join(CLOSE_MS);
-            thread.interrupt();
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }
+        thread.interrupt();
     }
 
     private void run() {
