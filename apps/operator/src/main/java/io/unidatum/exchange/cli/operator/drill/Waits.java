@@ -41,7 +41,7 @@ final class Waits {
     boolean until(final Duration limit, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (isInterrupted || System.nanoTime() - startNs > limit.toNanos()) {
+            if (mustEnd() || System.nanoTime() - startNs > limit.toNanos()) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NS);
@@ -56,7 +56,7 @@ final class Waits {
     <T> T read(final Duration limit, final Read<T> read, final Predicate<T> isFinal) throws IOException {
         final long startNs = System.nanoTime();
         while (true) {
-            final boolean isLast = isInterrupted || System.nanoTime() - startNs >= limit.toNanos();
+            final boolean isLast = mustEnd() || System.nanoTime() - startNs >= limit.toNanos();
             try {
                 final T result = read.get();
                 if (isLast || isFinal.test(result)) {
@@ -94,5 +94,10 @@ final class Waits {
             verdict.unknown(check, INTERRUPTED);
         }
         return Optional.empty();
+    }
+
+    /** {@link #fetch} interrupts the thread of a check that it has abandoned. Such a thread can no longer park. */
+    private boolean mustEnd() {
+        return isInterrupted || Thread.currentThread().isInterrupted();
     }
 }

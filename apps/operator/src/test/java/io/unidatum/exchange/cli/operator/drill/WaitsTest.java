@@ -63,4 +63,19 @@ class WaitsTest {
         assertThat(waits.read(Duration.ofDays(1), () -> "stale", result -> false))
                 .isEqualTo("stale");
     }
+
+    @Test
+    void shouldEndAReadWhoseThreadIsInterrupted() throws IOException {
+        final AtomicInteger calls = new AtomicInteger();
+        final Waits.Read<Integer> abandoned = () -> {
+            Thread.currentThread().interrupt();
+            return calls.incrementAndGet();
+        };
+
+        try {
+            assertThat(waits.read(LONG, abandoned, call -> call == 3)).isEqualTo(2);
+        } finally {
+            Thread.interrupted();
+        }
+    }
 }
