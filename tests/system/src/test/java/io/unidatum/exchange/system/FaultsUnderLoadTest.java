@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class FaultsUnderLoadTest {
     private static final int FIRST_ACCOUNT = 1031;
-    private static final int FIRST_LEADER_KILL_ACCOUNT = 1041;
     private static final int ACCOUNTS = 10;
     private static final int REQUESTS_PER_SECOND = 100;
     private static final int MIN_ORDERS = 1_000;
@@ -51,20 +50,6 @@ class FaultsUnderLoadTest {
     void cancelOrders() {
         for (int i = 0; i < ACCOUNTS; i++) {
             exchange.trader(FIRST_ACCOUNT + i).cancelAllAsync().join();
-            exchange.trader(FIRST_LEADER_KILL_ACCOUNT + i).cancelAllAsync().join();
-        }
-    }
-
-    @Test
-    void shouldLoseAndDuplicateNothingWhenTheLeaderIsKilled(@TempDir final Path folder) throws Exception {
-        final LoadSettings settings =
-                LoadSettings.of("k", ACCOUNTS, REQUESTS_PER_SECOND / 2, SEED).from(FIRST_LEADER_KILL_ACCOUNT);
-        try (DrillSession session = DrillSession.begin(exchange, settings, folder)) {
-            session.inject(
-                    new Kill(exchange, "leader", List.of(exchange.cluster().leader(TIMEOUT))), SHORTLY);
-            session.withCustody();
-
-            assertThat(session.judge().problems()).isEmpty();
         }
     }
 

@@ -31,7 +31,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +107,8 @@ class RestoreOfEverythingTest {
 
     @Test
     void shouldPayNothingTwiceAndReviveNothing() throws Exception {
-        final Map<String, String> settings = new HashMap<>(Launcher.QUICK_START);
-        settings.put("AERON_FOLDER", folder.toString());
+        // Launcher.QUICK_START would slow down the restores, whose hashes and decryption need the C2 compiler.
+        final Map<String, String> settings = Map.of("AERON_FOLDER", folder.toString());
         exchange = new RunningExchange(Launcher.prepared(), folder.resolve("data"), settings);
         ledger = new LedgerQueries(exchange);
         try (ArchivingPostgres postgres = new ArchivingPostgres(
