@@ -232,6 +232,10 @@
     <!-- Tests end before the second compiler has earned back what it costs; javac's own classes need no verification.
          With one compiler, the default code cache is so small that a long module would keep compiling the same methods. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:-UseCodeCacheFlushing -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
+    <!-- For tests that take backups and fill journals. Only the second compiler uses the processor's instructions for
+         hashes and encryption. The directives limit that compiler to those and to the engine. The last option hides the
+         JVM's notice of the directives, which would disturb Surefire. -->
+    <test.both.compilers>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.ci/compiler-directives.json" -XX:-DisplayVMOutput</test.both.compilers>
     <!-- As the launcher has them, for the same reasons. -->
     <test.driver>-Daeron.driver.async.executor.enabled=false -Daeron.counters.buffer.length=1m -Dio.netty.jfr.enabled=false</test.driver>
     <!-- Otherwise Nagle's algorithm delays each response of the JDK's HTTP server, which most mocks use. The class

@@ -23,6 +23,13 @@ override LANES := 0 1 2 3 4 5
 # the target 'alone' leaves.
 override LANE_computing := libraries/aeron-patch order-book sbe-schemas tools/simulator
 
+# The engine's slow tests only compute too, so they are separated from the tests of the nodes. They keep the first
+# compiler, because the second one would hide allocations from them.
+override ENGINE := **/engine/**
+ifeq ($(TIER),test-slow)
+override OPTIONS_2 := '-Dsurefire.excludes=**/*$$*,$(ENGINE)' '-Dtest.compiler=$${test.both.compilers}'
+endif
+
 # Each module with tests in this tier belongs to the first lane that matches it.
 override MARKER := $(if $(filter test-slow,$(TIER)),@Slow|@ArchTag,@Test)
 override LEFT := $(sort $(shell grep -rlE '$(MARKER)' */src/test/java */*/src/test/java | sed 's|/src/test/.*||'))
@@ -30,17 +37,21 @@ $(foreach lane,computing $(LANES),\
     $(eval override MODULES_$(lane) := $(filter $(LANE_$(lane)),$(LEFT)))\
     $(eval override LEFT := $(filter-out $(LANE_$(lane)),$(LEFT))))
 
-.PHONY: test test-slow quick prepare alone computing style model $(LANES)
-test test-slow: prepare $(LANES) $(if $(filter test-slow,$(TIER)),model) computing alone
+.PHONY: test test-slow quick prepare alone computing engine style lint model $(LANES)
+test: prepare $(LANES) alone computing
+test-slow: prepare $(LANES) alone $(if $(LINT_MEANWHILE),lint) computing engine model
 quick: style computing $(LANES)
 
 override lane = .ci/lane lane-$@ $(OPTIONS) -pl $(subst $(space),$(comma),$(MODULES_$@))
 
 $(LANES):
-	@$(if $(MODULES_$@),$(lane) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
+	@$(if $(MODULES_$@),$(lane) $(OPTIONS_$@) -Dtest.lane=$@ '-Dgroups=$(TAG) & !alone')
 
 computing:
 	@$(if $(MODULES_$@),$(lane) '-Dgroups=$(TAG)')
+
+engine: | 2
+	@.ci/lane lane-$@ $(OPTIONS) -pl $(MODULES_2) '-Dsurefire.includes=$(ENGINE)/*Test' '-Dgroups=$(TAG)'
 
 # Prepares the distribution for the tests' JDK. This keeps only one core busy, so it runs beside the first lanes. If it
 # fails, the tests of 'alone' repeat it and report the cause.
@@ -57,6 +68,10 @@ alone: | $(LANES)
 
 style:
 	@.ci/lint java
+
+# Uses the CPU time that the target 'alone' leaves. The caller runs the linters again for their verdict.
+lint: | $(LANES)
+	@.ci/lint >/dev/null 2>&1 || true
 
 model:
 	@if .ci/tools has spin cc; then \

@@ -13,10 +13,7 @@
   <description>Tests over the running whole</description>
 
   <properties>
-    <!-- Only the second compiler uses the processor's instructions for hashes and encryption, which the backups spend
-         most of their time on. The directives keep it from all other code. The last option hides the JVM's notice of
-         them, which would disturb Surefire. -->
-    <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:CompilerDirectivesFile=src/test/resources/compiler-directives.json -XX:-DisplayVMOutput</test.compiler>
+    <test.compiler>${test.both.compilers}</test.compiler>
   </properties>
 
   <dependencies>
