@@ -69,9 +69,9 @@ alone: | $(LANES)
 style:
 	@.ci/lint java
 
-# Uses the CPU time that the target 'alone' leaves. The caller runs the linters again for their verdict.
+# Uses the CPU time that the target 'alone' leaves.
 lint: | $(LANES)
-	@.ci/lint >/dev/null 2>&1 || true
+	@.ci/lint >target/lint.txt 2>&1 || { cat target/lint.txt; exit 1; }
 
 model:
 	@if .ci/tools has spin cc; then \
