@@ -27,6 +27,7 @@ record Overload(
         BulkSender gateway,
         Results results) {
     private static final long EXCESS = 100;
+    private static final long TIMED_REQUESTS = 100_000;
     private static final Duration MAX_VALIDITY = Duration.ofSeconds(29);
 
     /**
@@ -100,17 +101,29 @@ record Overload(
                         EXCESS, (command, i) -> population.bid(command, i).instrumentId(population.untradedMarket(i))));
     }
 
-    /** Fills the request table with invalid orders. Each occupies an entry in the table but creates no other state. */
+    /**
+     * Exceeds the limit on requests. A slow machine cannot fill the table before its first entries expire, so the limit
+     * is lowered to the number of requests that this machine sends within their validity.
+     */
     private void pushRequests() {
-        final Map<RejectReason, Long> outcomes = gateway.flood(
-                limits.requests() + EXCESS,
-                (command, i) -> population.bid(command, i).price(1),
-                MAX_VALIDITY);
+        final long startNs = System.nanoTime();
+        floodRequests(TIMED_REQUESTS);
+        final long reachable = TIMED_REQUESTS * MAX_VALIDITY.toNanos() / (System.nanoTime() - startNs);
+        final long limit = Math.min(limits.requests(), reachable);
+        exchange.run(0, "admin", "capacity", "--requests=" + limit, "--force", "--reason=capacity drill");
+        results.figure("limit.requests", limit, "items");
+
+        final Map<RejectReason, Long> outcomes = floodRequests(limit + EXCESS);
         results.check(
                 "the limit on requests holds",
                 outcomes.getOrDefault(RejectReason.OVERLOADED, 0L) >= EXCESS
                         ? List.of()
                         : List.of(outcomes.toString()));
+    }
+
+    /** Sends invalid orders. Each occupies an entry in the request table but creates no other state. */
+    private Map<RejectReason, Long> floodRequests(final long count) {
+        return gateway.flood(count, (command, i) -> population.bid(command, i).price(1), MAX_VALIDITY);
     }
 
     private void checkEssentials(final String orderId) {
