@@ -81,9 +81,15 @@ public record ApiError(
         return new ApiException(new ApiError(429, "RATE_LIMITED", message, retryAfterSeconds, null));
     }
 
-    /** Creates the 504 error for a command whose outcome is unknown. The client order id may be null. */
-    public static ApiException inDoubt(final String message, final String clientOrderId) {
-        return new ApiException(new ApiError(504, "IN_DOUBT", message, 0, clientOrderId));
+    /** Creates the 504 error for a command whose outcome is unknown. The client order id may be null or empty. */
+    public static ApiException inDoubt(final String clientOrderId) {
+        final boolean isNamed = clientOrderId != null && !clientOrderId.isEmpty();
+        final String message = isNamed
+                ? "no response in time; the order may have been placed: check GET /api/v1/orders?client_order_id= "
+                        + "before you send it again"
+                : "no response in time; the request may have taken effect: repeat it with its Idempotency-Key, or "
+                        + "look the order, transfer or withdrawal up before you send a new one";
+        return new ApiException(new ApiError(504, "IN_DOUBT", message, 0, isNamed ? clientOrderId : null));
     }
 
     /** Returns {@link #INTERNAL} with a more specific message. */

@@ -106,6 +106,18 @@ class ErrorCatalogueTest {
         }
     }
 
+    /** The load balancer does not know the kind of request, so its advice must be safe for a withdrawal too. */
+    @Test
+    void shouldGiveTheSameAdviceInTheLoadBalancer() throws IOException {
+        final String message = ApiError.inDoubt(null).error().message();
+        final String advice = message.substring(message.indexOf(':'));
+
+        assertThat(Files.readAllLines(Path.of("../deploy/balancer/haproxy.cfg")))
+                .filteredOn(line -> line.contains("\"IN_DOUBT\""))
+                .hasSize(2)
+                .allMatch(line -> line.contains(advice));
+    }
+
     @Test
     void shouldListTheCodesOfTheOtherProtocols() throws IOException {
         final Set<String> binary = names(RejectCode.values());

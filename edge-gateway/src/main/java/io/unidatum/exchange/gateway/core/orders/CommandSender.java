@@ -320,19 +320,8 @@ public final class CommandSender {
             case BACK_PRESSURED ->
                 ApiError.unavailable(
                         "OVERLOADED", "the cluster is overloaded and the request had no effect: send it again");
-            case IN_DOUBT -> inDoubt(clientOrderId);
+            case IN_DOUBT -> ApiError.inDoubt(clientOrderId);
         };
-    }
-
-    /** The error for an unknown outcome. The client order id is null or empty if there is none. */
-    static ApiException inDoubt(final String clientOrderId) {
-        final boolean isNamed = clientOrderId != null && !clientOrderId.isEmpty();
-        final String message = isNamed
-                ? "no response in time; the order may have been placed: check GET /api/v1/orders?client_order_id= "
-                        + "before you send it again"
-                : "no response in time; the request may have taken effect: repeat it with its Idempotency-Key, or "
-                        + "look the order, transfer or withdrawal up before you send a new one";
-        return ApiError.inDoubt(message, isNamed ? clientOrderId : null);
     }
 
     private static ApiException noLeader() {

@@ -1,5 +1,6 @@
 package io.unidatum.exchange.gateway.core.orders;
 
+import io.unidatum.exchange.gateway.api.ApiError;
 import io.unidatum.exchange.gateway.core.history.OrderFinder;
 import io.unidatum.exchange.gateway.core.view.OrderFilter;
 import io.unidatum.exchange.gateway.core.view.OrderRecord;
@@ -71,7 +72,7 @@ public final class EarlierOrders {
         return finder.latest(account, name.orderId(), name.clientOrderId())
                 .thenCompose(order -> withList(placement, order))
                 .exceptionally(failure -> {
-                    throw CommandSender.inDoubt(placement.clientOrderId());
+                    throw ApiError.inDoubt(placement.clientOrderId());
                 });
     }
 
@@ -94,7 +95,7 @@ public final class EarlierOrders {
                 : closedBefore(replacement, name.clientOrderId());
         return lookup.handle((old, failure) -> {
             if (old == null) {
-                throw CommandSender.inDoubt(replacement.clientOrderId());
+                throw ApiError.inDoubt(replacement.clientOrderId());
             }
             return old;
         });
@@ -117,7 +118,7 @@ public final class EarlierOrders {
     public CompletableFuture<OrderRecord> withFills(final OrderRecord order) {
         return finder.withEvictedFills(List.of(order)).thenApply(found -> {
             if (found.get(0).lacksFills()) {
-                throw CommandSender.inDoubt(order.clientOrderId());
+                throw ApiError.inDoubt(order.clientOrderId());
             }
             return found.get(0);
         });

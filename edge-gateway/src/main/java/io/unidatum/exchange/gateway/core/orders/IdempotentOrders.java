@@ -175,7 +175,7 @@ public final class IdempotentOrders {
         return earlier.recent(retry.request().caller().account(), retry.placement())
                 .handle((found, failure) -> {
                     if (failure != null) {
-                        throw CommandSender.inDoubt(retry.placement().clientOrderId());
+                        throw ApiError.inDoubt(retry.placement().clientOrderId());
                     }
                     return hasEffect(found) && found.get(0).createdNs() >= reject.timeNs();
                 });
@@ -267,7 +267,7 @@ public final class IdempotentOrders {
             final long account, final PlacementRequest placement, final OrderRef name) {
         return earlier.newest(account, placement, name).thenApply(found -> {
             if (found.isEmpty()) {
-                throw CommandSender.inDoubt(placement.clientOrderId());
+                throw ApiError.inDoubt(placement.clientOrderId());
             }
             return found;
         });
@@ -308,7 +308,7 @@ public final class IdempotentOrders {
         }
         return earlier.recent(account, placement)
                 .exceptionally(lookupFailure -> {
-                    throw CommandSender.inDoubt(placement.clientOrderId());
+                    throw ApiError.inDoubt(placement.clientOrderId());
                 })
                 .thenCompose(found -> hasEffect(found) || isRemembered && !found.isEmpty()
                         ? CompletableFuture.completedFuture(Outcome.repeated(found))
@@ -344,7 +344,7 @@ public final class IdempotentOrders {
     private CompletableFuture<Outcome> requireAcceptedInTime(final Request request, final PlacementRequest placement) {
         return earlier.recent(request.caller().account(), placement).handle((found, failure) -> {
             if (failure != null) {
-                throw CommandSender.inDoubt(placement.clientOrderId());
+                throw ApiError.inDoubt(placement.clientOrderId());
             }
             if (!hasEffect(found)) {
                 throw ApiError.badRequest("INVALID_OCO", "the last price has reached the stop price already");

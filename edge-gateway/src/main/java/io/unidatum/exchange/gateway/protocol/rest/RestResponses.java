@@ -140,8 +140,7 @@ final class RestResponses {
             return new ApiError(400, "MALFORMED_REQUEST", "the request cannot be read");
         }
         if (failure instanceof TimeoutException) {
-            return new ApiError(
-                    504, "IN_DOUBT", "no response in time: check GET /api/v1/orders before you send it again");
+            return ApiError.inDoubt(null).error();
         }
         return internal(ctx, failure);
     }
