@@ -178,11 +178,22 @@ final class DatabaseRestore {
     void start(final ScratchPostgres server, final Path data, final PostgresOptions options)
             throws IOException, InterruptedException {
         if (isDump()) {
-            final Path dump = data.resolveSibling("postgres.dump");
-            writeDump(dump);
-            server.initialise(options.user, dumpHeader().program());
-            server.start(options.host, Map.of());
-            server.client("createdb", options.user, options.database);
+            loadDump(server, data.resolveSibling("postgres.dump"), options);
+        } else {
+            PrivateFolder.create(data);
+            restoreFiles(data, pointOptions());
+            server.start(options.host, environment(data));
+        }
+    }
+
+    private void loadDump(final ScratchPostgres server, final Path dump, final PostgresOptions options)
+            throws IOException, InterruptedException {
+        writeDump(dump);
+        final DumpHeader header = dumpHeader();
+        final PostgresVersion version = server.initialise(options.user, header.program());
+        server.start(options.host, Map.of());
+        server.client("createdb", options.user, options.database);
+        try {
             server.client(
                     "pg_restore",
                     options.user,
@@ -191,10 +202,15 @@ final class DatabaseRestore {
                     "--exit-on-error",
                     "--dbname=" + options.database,
                     dump.toString());
-        } else {
-            PrivateFolder.create(data);
-            restoreFiles(data, pointOptions());
-            server.start(options.host, environment(data));
+        } catch (final IOException ex) {
+            // Most dumps do load into an older minor release, so the version is only blamed after a failure.
+            if (version.isOlderThan(header.server())) {
+                throw new IOException(
+                        "the dump is of PostgreSQL " + header.server() + ", but this machine has " + version
+                                + ": update PostgreSQL here. " + ex.getMessage(),
+                        ex);
+            }
+            throw ex;
         }
     }
 

@@ -11,10 +11,10 @@ import java.util.Arrays;
  * The versions at the start of a dump in pg_dump's custom format. They are read here because pg_restore refuses even
  * the header of a newer dump.
  *
- * @param server the major version of the server that was dumped.
+ * @param server the version of the server that was dumped.
  * @param program the major version of pg_dump.
  */
-record DumpHeader(int server, int program) {
+record DumpHeader(PostgresVersion server, int program) {
     private static final byte[] MAGIC = "PGDMP".getBytes(StandardCharsets.US_ASCII);
     private static final String NO_DUMP = "this is no dump of PostgreSQL: use another backup";
     private static final int TIME_FIELDS = 7;
@@ -42,8 +42,8 @@ record DumpHeader(int server, int program) {
             }
             // The database's name precedes the versions.
             readText(in);
-            return new DumpHeader(readMajor(in), readMajor(in));
-        } catch (final EOFException | NumberFormatException ex) {
+            return new DumpHeader(readVersion(in), readVersion(in).major());
+        } catch (final EOFException ex) {
             throw new IOException(NO_DUMP, ex);
         }
     }
@@ -56,8 +56,8 @@ record DumpHeader(int server, int program) {
         }
     }
 
-    private static int readMajor(final DataInputStream in) throws IOException {
-        return Integer.parseInt(readText(in).split("\\D", 2)[0]);
+    private static PostgresVersion readVersion(final DataInputStream in) throws IOException {
+        return PostgresVersion.find(readText(in)).orElseThrow(() -> new IOException(NO_DUMP));
     }
 
     private static String readText(final DataInputStream in) throws IOException {

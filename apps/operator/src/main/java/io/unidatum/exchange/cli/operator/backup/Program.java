@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** Runs an external program with a timeout. */
 public final class Program {
-    private static final int MAX_OUTPUT_LENGTH = 1_000;
+    private static final int START_LENGTH = 300;
+    private static final int END_LENGTH = 1_000;
     private static final int MAX_CAPTURED_BYTES = 16 * 1024 * 1024;
     private static final List<String> USER_NAMESPACE = List.of("unshare", "-U");
 
@@ -28,7 +29,7 @@ public final class Program {
      *
      * @param environment variables to add to the inherited environment.
      * @param timeout the time after which it is terminated.
-     * @throws IOException if it cannot be started, times out or fails; a failure includes the end of its output.
+     * @throws IOException if it cannot be started, times out or fails; a failure includes an excerpt of its output.
      */
     static void run(final List<String> command, final Map<String, String> environment, final Duration timeout)
             throws IOException, InterruptedException {
@@ -49,10 +50,12 @@ public final class Program {
                 : command;
     }
 
-    /** Returns the end of a program's output as one line. */
-    static String end(final String output) {
-        final String text = output.strip();
-        return text.substring(Math.max(0, text.length() - MAX_OUTPUT_LENGTH)).replace('\n', ' ');
+    /** Returns both ends of an output as one line. A server names its error last, but pg_restore does so first. */
+    static String excerpt(final String output) {
+        final String text = output.strip().replace('\n', ' ');
+        return text.length() <= START_LENGTH + END_LENGTH
+                ? text
+                : text.substring(0, START_LENGTH) + " ... " + text.substring(text.length() - END_LENGTH);
     }
 
     private static String execute(
@@ -70,7 +73,7 @@ public final class Program {
             final Future<String> output = capture(process.getInputStream());
             final Future<String> errors = builder.redirectErrorStream() ? output : capture(process.getErrorStream());
             if (await(process.onExit(), deadlineNs).exitValue() != 0) {
-                throw new IOException(name + " failed: " + end(await(errors, deadlineNs)));
+                throw new IOException(name + " failed: " + excerpt(await(errors, deadlineNs)));
             }
             return await(output, deadlineNs);
         } catch (final TimeoutException ex) {

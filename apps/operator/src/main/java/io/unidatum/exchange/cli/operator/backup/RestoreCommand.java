@@ -251,7 +251,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
         try {
             server = new PostgresDump(postgres, data).serverVersion();
         } catch (final IOException unreachable) {
-            server = header.server();
+            server = header.server().major();
             out().println("  The server does not answer, so the dump is checked for PostgreSQL " + server);
         }
         header.requireRestorableTo(server);

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
@@ -42,12 +44,21 @@ final class ScratchPostgres implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Creates an empty database cluster of the given major version, or else of the next newer one that is there. */
-    void initialise(final String superuser, final int major) throws IOException, InterruptedException {
-        final Integer installed = PostgresPrograms.INSTALLED.versions("initdb").ceilingKey(major);
+    /**
+     * Creates an empty database cluster of the given major version, or else of the next newer one that is there.
+     *
+     * @return the cluster's version.
+     */
+    PostgresVersion initialise(final String superuser, final int major) throws IOException, InterruptedException {
+        final NavigableSet<Integer> complete =
+                PostgresPrograms.INSTALLED.versions("initdb").navigableKeySet();
+        // The server of 'run' has no client programs.
+        complete.retainAll(PostgresPrograms.INSTALLED.versions("pg_restore").keySet());
+        final PostgresPrograms.Found initdb =
+                PostgresPrograms.INSTALLED.find("initdb", Objects.requireNonNullElse(complete.ceiling(major), major));
         Program.run(
                 Program.unprivileged(List.of(
-                        PostgresPrograms.INSTALLED.require("initdb", installed == null ? major : installed),
+                        initdb.file().toString(),
                         "--no-sync",
                         "--no-locale",
                         "--encoding=UTF8",
@@ -55,6 +66,7 @@ final class ScratchPostgres implements AutoCloseable {
                         data.toString())),
                 Map.of(),
                 TIMEOUT);
+        return initdb.version();
     }
 
     /**
@@ -99,7 +111,7 @@ final class ScratchPostgres implements AutoCloseable {
         while (!isReady()) {
             if (server.waitFor(POLL_MS, TimeUnit.MILLISECONDS) || System.nanoTime() - deadlineNs > 0) {
                 throw new IOException("PostgreSQL did not recover: "
-                        + Program.end(Files.readString(log, StandardCharsets.ISO_8859_1)));
+                        + Program.excerpt(Files.readString(log, StandardCharsets.ISO_8859_1)));
             }
         }
     }

@@ -78,12 +78,12 @@ class DatabaseRestoreTest {
     @Test
     void shouldRefuseADumpForAServerThatIsOlderThanItsProgram() throws Exception {
         Files.write(backup.dumpFile(), HexFormat.of().parseHex(BY_15));
-        assertThat(restore.dumpHeader()).isEqualTo(new DumpHeader(15, 15));
+        assertThat(restore.dumpHeader()).isEqualTo(new DumpHeader(new PostgresVersion(15, 18), 15));
         restore.dumpHeader().requireRestorableTo(15);
         restore.dumpHeader().requireRestorableTo(18);
 
         Files.write(backup.dumpFile(), HexFormat.of().parseHex(BY_18));
-        assertThat(restore.dumpHeader()).isEqualTo(new DumpHeader(15, 18));
+        assertThat(restore.dumpHeader()).isEqualTo(new DumpHeader(new PostgresVersion(15, 18), 18));
         assertThatThrownBy(() -> restore.dumpHeader().requireRestorableTo(15))
                 .hasMessageContaining("PostgreSQL 15 cannot restore it");
     }

@@ -19,13 +19,26 @@ class PostgresProgramsTest {
     void shouldFindTheServersVersionBehindANewerDefault() throws Exception {
         final String path = install("broken", "exit 1") + ":" + install("new", "echo 'pg_dump (PostgreSQL) 18beta1'")
                 + ":" + install("old", "echo 'pg_dump (PostgreSQL) 16.4 (Debian 16.4-1)'");
-        install("15", "");
+        install("15", "echo 'pg_dump (PostgreSQL) 15.18'");
         final PostgresPrograms programs = new PostgresPrograms(List.of(folder + "/%d"), path);
 
         assertThat(programs.require("pg_dump", 15)).isEqualTo(folder + "/15/pg_dump");
         assertThat(programs.require("pg_dump", 16)).isEqualTo(folder + "/old/pg_dump");
         assertThatThrownBy(() -> programs.require("pg_dump", 17))
                 .hasMessageContainingAll("[15, 16, 18]", "install pg_dump 17");
+    }
+
+    @Test
+    void shouldChooseTheNewestMinorVersionAndPreferAHomeToAWrapper() throws Exception {
+        install("15", "echo 'pg_dump (PostgreSQL) 15.9'");
+        install("16", "echo 'pg_dump (PostgreSQL) 16.4'");
+        final String path = install("wrapper", "echo 'pg_dump (PostgreSQL) 16.4'") + ":"
+                + install("newer", "echo 'pg_dump (PostgreSQL) 15.20'") + ":"
+                + install("older", "echo 'pg_dump (PostgreSQL) 15.18'");
+        final PostgresPrograms programs = new PostgresPrograms(List.of(folder + "/%d"), path);
+
+        assertThat(programs.require("pg_dump", 15)).isEqualTo(folder + "/newer/pg_dump");
+        assertThat(programs.require("pg_dump", 16)).isEqualTo(folder + "/16/pg_dump");
     }
 
     private Path install(final String name, final String script) throws IOException {

@@ -20,6 +20,14 @@ class ProgramTest {
     }
 
     @Test
+    void shouldIncludeBothEndsOfALongOutput() {
+        assertThatThrownBy(() -> run(TIMEOUT, "echo $WHY; seq 5000; exit 3"))
+                .hasMessageStartingWith("sh failed: the disk is full 1 2")
+                .hasMessageEndingWith("4999 5000")
+                .hasMessageNotContaining("2500");
+    }
+
+    @Test
     void shouldGiveUpOnAProgramThatDoesNotEnd() {
         assertThatThrownBy(() -> run(Duration.ofSeconds(1), "exec sleep 60")).hasMessage("sh has not ended after 1 s");
     }
