@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Queries processes on any host by address, and prints one status line for each. */
 final class StatusLines {
-    private static final String LINE = "%-14s %-22s %-9s %s%n";
+    private static final int NAME_WIDTH = 14;
+    private static final int ADDRESS_WIDTH = 22;
 
     private final List<Line> lines = new ArrayList<>();
 
@@ -66,11 +68,13 @@ final class StatusLines {
 
     /** Prints the table, and returns whether all processes are healthy and the cluster has a leader. */
     boolean print(final PrintWriter out) {
-        out.printf(LINE, "PROCESS", "ADDRESS", "STATUS", "");
+        final String format =
+                "%-" + width(Line::name, NAME_WIDTH) + "s %-" + width(Line::endpoint, ADDRESS_WIDTH) + "s %-9s %s%n";
+        out.printf(format, "PROCESS", "ADDRESS", "STATUS", "");
         for (final Line line : lines) {
             final Health.Response response = line.response();
             final String status = response.summary().status();
-            out.printf(LINE, line.name(), line.endpoint(), status.isEmpty() ? "DOWN" : status, details(line));
+            out.printf(format, line.name(), line.endpoint(), status.isEmpty() ? "DOWN" : status, details(line));
         }
         final List<String> problems = new ArrayList<>();
         lines.forEach(
@@ -116,6 +120,10 @@ final class StatusLines {
         }
         parts.removeIf(String::isEmpty);
         return oneLine(String.join("; ", parts));
+    }
+
+    private int width(final Function<Line, String> column, final int minimum) {
+        return lines.stream().map(column).mapToInt(String::length).reduce(minimum, Math::max);
     }
 
     private boolean hasLeader() {

@@ -52,6 +52,18 @@ class StatusVerdictTest {
         assertThat(output.toString()).contains("degraded  market-data is DOWN (the feed is silent)");
     }
 
+    @Test
+    void shouldAlignTheColumnsAfterALongName() throws IOException {
+        add("ledger", 200, "{\"status\":\"UP\"}");
+        add("a-process-with-a-long-name", 200, "{\"status\":\"UP\"}");
+        final StringWriter output = new StringWriter();
+
+        lines.print(new PrintWriter(output));
+
+        final int column = output.toString().indexOf("STATUS");
+        assertThat(output.toString().lines().skip(1).limit(2)).allMatch(line -> line.startsWith("UP", column));
+    }
+
     private void add(final String name, final int code, final String health) throws IOException {
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/health", request -> {
