@@ -2,9 +2,9 @@ package io.unidatum.exchange.cli.prepare;
 
 import io.unidatum.exchange.cli.base.BaseCommand;
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.embedded.PostgresTemplate;
 import io.unidatum.exchange.cli.operator.deploy.ClassCache;
+import io.unidatum.exchange.cli.running.Distribution;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.unidatum.exchange.cli.run;
 
 import io.unidatum.exchange.cli.base.UserError;
-import io.unidatum.exchange.cli.embedded.Distribution;
 import io.unidatum.exchange.cli.embedded.PostgresServer;
 import io.unidatum.exchange.cli.embedded.RedisServer;
+import io.unidatum.exchange.cli.running.Distribution;
 import io.unidatum.exchange.cli.running.Health;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.running.ProcessNames;

@@ -3,7 +3,7 @@ package io.unidatum.exchange.cli.run;
 import io.unidatum.exchange.anvil.EthereumDevnet;
 import io.unidatum.exchange.cli.base.ShellWord;
 import io.unidatum.exchange.cli.demo.SimulatedTraders;
-import io.unidatum.exchange.cli.embedded.Distribution;
+import io.unidatum.exchange.cli.running.Distribution;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;

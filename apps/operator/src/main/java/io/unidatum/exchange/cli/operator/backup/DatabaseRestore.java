@@ -174,11 +174,15 @@ final class DatabaseRestore {
         Files.deleteIfExists(target.resolve("postmaster.opts"));
     }
 
-    /** Fills a server's data folder and starts it with the given address, user and database. */
-    void start(final ScratchPostgres server, final Path data, final PostgresOptions options)
+    /**
+     * Fills a server's data folder and starts it with the given address, user and database.
+     *
+     * @param embedded the folder of the servers of {@code run}, which need not exist.
+     */
+    void start(final ScratchPostgres server, final Path data, final PostgresOptions options, final Path embedded)
             throws IOException, InterruptedException {
         if (isDump()) {
-            loadDump(server, data.resolveSibling("postgres.dump"), options);
+            loadDump(server, data.resolveSibling("postgres.dump"), options, embedded);
         } else {
             PrivateFolder.create(data);
             restoreFiles(data, pointOptions());
@@ -186,11 +190,13 @@ final class DatabaseRestore {
         }
     }
 
-    private void loadDump(final ScratchPostgres server, final Path dump, final PostgresOptions options)
+    private void loadDump(
+            final ScratchPostgres server, final Path dump, final PostgresOptions options, final Path embedded)
             throws IOException, InterruptedException {
         writeDump(dump);
         final DumpHeader header = dumpHeader();
-        final PostgresVersion version = server.initialise(options.user, header.program());
+        final Path initdb = PostgresPrograms.INSTALLED.initdbFor(header.server(), header.program(), embedded);
+        server.initialise(options.user, initdb);
         server.start(options.host, Map.of());
         server.client("createdb", options.user, options.database);
         try {
@@ -203,11 +209,12 @@ final class DatabaseRestore {
                     "--dbname=" + options.database,
                     dump.toString());
         } catch (final IOException ex) {
-            // Most dumps do load into an older minor release, so the version is only blamed after a failure.
+            // Most dumps do load into an older minor release, so the version is only mentioned after a failure.
+            final PostgresVersion version = PostgresPrograms.versionOf(initdb).orElseThrow(() -> ex);
             if (version.isOlderThan(header.server())) {
                 throw new IOException(
-                        "the dump is of PostgreSQL " + header.server() + ", but this machine has " + version
-                                + ": update PostgreSQL here. " + ex.getMessage(),
+                        ex.getMessage() + ". The dump is of PostgreSQL " + header.server() + ", but this machine has "
+                                + version + ", which may be the cause: update PostgreSQL here",
                         ex);
             }
             throw ex;

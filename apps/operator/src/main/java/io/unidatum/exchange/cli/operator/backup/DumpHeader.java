@@ -57,7 +57,7 @@ record DumpHeader(PostgresVersion server, int program) {
     }
 
     private static PostgresVersion readVersion(final DataInputStream in) throws IOException {
-        return PostgresVersion.find(readText(in)).orElseThrow(() -> new IOException(NO_DUMP));
+        return PostgresVersion.of(readText(in)).orElseThrow(() -> new IOException(NO_DUMP));
     }
 
     private static String readText(final DataInputStream in) throws IOException {

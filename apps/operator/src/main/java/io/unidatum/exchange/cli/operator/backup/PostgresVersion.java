@@ -6,11 +6,21 @@ import java.util.regex.Pattern;
 
 /** A release of PostgreSQL. A beta has the minor version 0. */
 record PostgresVersion(int major, int minor) {
-    private static final Pattern NUMBER = Pattern.compile("(\\d{1,3})(?:\\.(\\d{1,3}))?");
+    private static final String NUMBER = "(\\d{1,3})(?:\\.(\\d{1,3}))?";
+    private static final Pattern BARE = Pattern.compile("^" + NUMBER);
+    private static final Pattern OF_PROGRAM = Pattern.compile("\\(PostgreSQL\\) " + NUMBER);
 
-    /** Reads the first version in a text, such as the output of {@code --version}. */
-    static Optional<PostgresVersion> find(final String text) {
-        final Matcher number = NUMBER.matcher(text);
+    /** Reads a text that begins with the version. */
+    static Optional<PostgresVersion> of(final String text) {
+        return find(BARE.matcher(text));
+    }
+
+    /** Reads the output of {@code --version}, to which a wrapper may have added its own lines. */
+    static Optional<PostgresVersion> ofProgram(final String output) {
+        return find(OF_PROGRAM.matcher(output));
+    }
+
+    private static Optional<PostgresVersion> find(final Matcher number) {
         if (!number.find()) {
             return Optional.empty();
         }

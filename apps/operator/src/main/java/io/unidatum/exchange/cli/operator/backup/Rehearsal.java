@@ -66,8 +66,12 @@ final class Rehearsal {
         ledgerContext.postgres.database = live.database;
     }
 
-    /** Runs the rehearsal. The decrypted data is deleted if it is clean, and otherwise left for inspection. */
-    Report run(final BackupRestore nodes, final DatabaseRestore database)
+    /**
+     * Runs the rehearsal. The decrypted data is deleted if it is clean, and otherwise left for inspection.
+     *
+     * @param embedded the folder of the servers of {@code run}, which need not exist.
+     */
+    Report run(final BackupRestore nodes, final DatabaseRestore database, final Path embedded)
             throws IOException, InterruptedException, SQLException {
         PrivateFolder.create(scratch);
         final ExchangeNodeContext nodeContext = nodeContext();
@@ -76,7 +80,7 @@ final class Rehearsal {
         final Path data = scratch.resolve("postgres");
         final Report report;
         try (ScratchPostgres server = new ScratchPostgres(data, options.port)) {
-            database.start(server, data, options);
+            database.start(server, data, options, embedded);
             options.password = new Secret(server.resetPassword(options.user, options.database));
             try (ExchangeNode node = ExchangeNode.launch(nodeContext);
                     HikariDataSource pool = PoolBuilder.singleConnection(ledgerContext.connectionsWithoutTimeout())) {

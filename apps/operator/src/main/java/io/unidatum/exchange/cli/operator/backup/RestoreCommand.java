@@ -4,6 +4,8 @@ import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.recovery.losses.PreviousLedger;
+import io.unidatum.exchange.cli.running.Distribution;
+import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.AeronPath;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
 import io.unidatum.exchange.cli.settings.BackupSettings;
@@ -322,7 +324,9 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             nodes.requireKey();
             final DatabaseRestore database = database(stored);
             requireRestorable(database);
-            report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out()).run(nodes, database);
+            final Path embedded = Distribution.binaries(new LocalDataFolder(data.dataDir()).binaries());
+            report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
+                    .run(nodes, database, embedded);
             out().print(report.text());
         } catch (final BackupKeyException ex) {
             hasRightKey = false;

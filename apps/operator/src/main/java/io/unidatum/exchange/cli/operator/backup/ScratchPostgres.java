@@ -10,8 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
@@ -38,27 +36,21 @@ final class ScratchPostgres implements AutoCloseable {
     private final Thread hook = new Thread(this::stop, "postgres-stop");
     private volatile Process server;
 
+    /** The programs that created the data folder; null for restored files. */
+    private volatile Path serverFolder;
+
     ScratchPostgres(final Path data, final int port) throws IOException {
         this.data = data;
         this.port = port;
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /**
-     * Creates an empty database cluster of the given major version, or else of the next newer one that is there.
-     *
-     * @return the cluster's version.
-     */
-    PostgresVersion initialise(final String superuser, final int major) throws IOException, InterruptedException {
-        final NavigableSet<Integer> complete =
-                PostgresPrograms.INSTALLED.versions("initdb").navigableKeySet();
-        // The server of 'run' has no client programs.
-        complete.retainAll(PostgresPrograms.INSTALLED.versions("pg_restore").keySet());
-        final PostgresPrograms.Found initdb =
-                PostgresPrograms.INSTALLED.find("initdb", Objects.requireNonNullElse(complete.ceiling(major), major));
+    /** Creates an empty database cluster, which will run on the server beside the given program. */
+    void initialise(final String superuser, final Path initdb) throws IOException, InterruptedException {
+        serverFolder = initdb.getParent();
         Program.run(
                 Program.unprivileged(List.of(
-                        initdb.file().toString(),
+                        initdb.toString(),
                         "--no-sync",
                         "--no-locale",
                         "--encoding=UTF8",
@@ -66,7 +58,6 @@ final class ScratchPostgres implements AutoCloseable {
                         data.toString())),
                 Map.of(),
                 TIMEOUT);
-        return initdb.version();
     }
 
     /**
@@ -80,7 +71,7 @@ final class ScratchPostgres implements AutoCloseable {
         final Path access =
                 Files.writeString(runtime.resolve("hba.conf"), "local all all trust\nhost all all all scram-sha-256\n");
         final List<String> command = List.of(
-                program("postgres"),
+                serverProgram("postgres"),
                 "-D",
                 data.toString(),
                 "--config_file=" + empty,
@@ -146,7 +137,7 @@ final class ScratchPostgres implements AutoCloseable {
         if (server != null && server.isAlive()) {
             Unchecked.run(() -> Program.run(
                     Program.unprivileged(List.of(
-                            program("pg_ctl"),
+                            serverProgram("pg_ctl"),
                             "stop",
                             "--mode=fast",
                             "--timeout=" + TIMEOUT.toSeconds(),
@@ -164,6 +155,10 @@ final class ScratchPostgres implements AutoCloseable {
         } catch (final NoSuchFileException ex) {
             return false;
         }
+    }
+
+    private String serverProgram(final String name) throws IOException, InterruptedException {
+        return serverFolder == null ? program(name) : serverFolder.resolve(name).toString();
     }
 
     /** Finds a program of the data's major version. */

@@ -1,4 +1,4 @@
-package io.unidatum.exchange.cli.embedded;
+package io.unidatum.exchange.cli.running;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
