@@ -14,6 +14,9 @@ import org.agrona.collections.Long2LongHashMap;
  * directly into paged arrays. Higher ids, which an operator may also assign, use a hash map.
  */
 public final class AccountRegistry extends AccountBalances {
+    /** The most accounts that wait to be sorted. It bounds how long the first query after an import delays trading. */
+    static final int MAX_UNSORTED = 4096;
+
     private static final int PAGE_BITS = 12;
     private static final int PAGE_SIZE = 1 << PAGE_BITS;
     private static final int PAGES = 1 << 12;
@@ -83,6 +86,9 @@ public final class AccountRegistry extends AccountBalances {
             all = Arrays.copyOf(all, 2 * size);
         }
         all[size++] = account;
+        if (size - sortedCount == MAX_UNSORTED) {
+            sort();
+        }
         return account;
     }
 

@@ -4,12 +4,17 @@ import static io.unidatum.exchange.testing.property.Generators.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.unidatum.exchange.engine.state.ExchangeState;
+import io.unidatum.exchange.protocol.ReservedAccounts;
 import io.unidatum.exchange.testing.property.Property;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class AccountRegistryTest {
@@ -32,5 +37,24 @@ class AccountRegistryTest {
                 }
             }
         });
+    }
+
+    @Test
+    void shouldNotLeaveTheSortingOfAnImportToTheNextQuery() {
+        final AccountRegistry accounts = new ExchangeState(16, 0).accounts;
+        final List<Long> ids = new ArrayList<>(LongStream.range(0, 5L * AccountRegistry.MAX_UNSORTED + 7)
+                .map(number -> ReservedAccounts.FIRST_PERSON + number)
+                .boxed()
+                .toList());
+        Collections.shuffle(ids, new Random(1));
+
+        ids.forEach(accounts::create);
+
+        assertThat(IntStream.range(0, ids.size() - AccountRegistry.MAX_UNSORTED)
+                        .mapToLong(index -> accounts.id(accounts.at(index)))
+                        .toArray())
+                .isSorted();
+        assertThat(Arrays.stream(accounts.sorted()).mapToObj(accounts::id).toList())
+                .isEqualTo(ids.stream().sorted().toList());
     }
 }
