@@ -2,7 +2,6 @@ package io.unidatum.exchange.gateway.core.history;
 
 import io.unidatum.exchange.client.view.FillView;
 import io.unidatum.exchange.client.view.OrderBackfill;
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -26,6 +25,12 @@ final class BackfillRows {
               ORDER BY trade_id LIMIT 200) t
             ORDER BY t.trade_id""".replace("$columns", FillRows.COLUMNS);
 
+    /**
+     * Each fill can be on its own page of the table. A statement that is too large for its timeout would fail in every
+     * retry.
+     */
+    private static final int ORDERS_PER_STATEMENT = 10;
+
     private BackfillRows() {}
 
     static List<OrderBackfill> read(final Connection connection, final List<Long> orderIds) throws SQLException {
@@ -41,13 +46,15 @@ final class BackfillRows {
                         rows.getLong("filled_quantity") == 0
                                 ? List.of()
                                 : fills.computeIfAbsent(rows.getLong("order_id"), id -> new ArrayList<>())));
-        if (!fills.isEmpty()) {
-            final Array traded =
-                    connection.createArrayOf("bigint", fills.keySet().toArray());
-            new BoundQuery(connection, FILLS).with(traded).each(rows -> {
-                final long orderId = rows.getLong("order_id");
-                fills.get(orderId).add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
-            });
+        final List<Long> traded = List.copyOf(fills.keySet());
+        for (int from = 0; from < traded.size(); from += ORDERS_PER_STATEMENT) {
+            final List<Long> some = traded.subList(from, Math.min(from + ORDERS_PER_STATEMENT, traded.size()));
+            new BoundQuery(connection, FILLS)
+                    .with(connection.createArrayOf("bigint", some.toArray()))
+                    .each(rows -> {
+                        final long orderId = rows.getLong("order_id");
+                        fills.get(orderId).add(FillRows.fill(rows, rows.getLong("maker_order_id") == orderId));
+                    });
         }
         return orders;
     }
