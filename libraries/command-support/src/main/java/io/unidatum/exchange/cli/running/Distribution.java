@@ -12,11 +12,4 @@ public final class Distribution {
     public static Optional<Path> home() {
         return Optional.ofNullable(System.getenv("EXCHANGE_HOME")).map(Path::of).filter(Files::isDirectory);
     }
-
-    /** Returns the folder of server binaries that the build prepared, or {@code otherwise} if there is none. */
-    public static Path binaries(final Path otherwise) {
-        return home().map(folder -> folder.resolve("embedded"))
-                .filter(Files::isDirectory)
-                .orElse(otherwise);
-    }
 }

@@ -60,9 +60,12 @@ public record LocalDataFolder(Path root) {
         }
     }
 
-    /** The folder of the embedded servers' binaries. */
+    /** The folder of the embedded servers' binaries. It is the distribution's, if the build has prepared one. */
     public Path binaries() {
-        return root.resolve("embedded");
+        return Distribution.home()
+                .map(home -> home.resolve("embedded"))
+                .filter(Files::isDirectory)
+                .orElse(root.resolve("embedded"));
     }
 
     /** Returns whether the folder contains the marker file of an exchange. */

@@ -272,7 +272,7 @@ final class LocalExchange {
     Optional<PostgresServer> postgresServer() {
         return ownPostgres()
                 ? Optional.of(new PostgresServer(
-                        Distribution.binaries(folder.binaries()),
+                        folder.binaries(),
                         folder.root().resolve(ProcessNames.POSTGRES),
                         options.network.bindHost,
                         options.postgres.server.port,
@@ -285,7 +285,7 @@ final class LocalExchange {
     Optional<RedisServer> redisServer() {
         return ownRedis()
                 ? Optional.of(new RedisServer(
-                        Distribution.binaries(folder.binaries()),
+                        folder.binaries(),
                         folder.root().resolve(ProcessNames.REDIS),
                         options.network.bindHost,
                         options.redis.port,

@@ -4,7 +4,6 @@ import io.unidatum.exchange.audit.reconciliation.Report;
 import io.unidatum.exchange.cli.base.LogConfigurator;
 import io.unidatum.exchange.cli.base.UserError;
 import io.unidatum.exchange.cli.operator.recovery.losses.PreviousLedger;
-import io.unidatum.exchange.cli.running.Distribution;
 import io.unidatum.exchange.cli.running.LocalDataFolder;
 import io.unidatum.exchange.cli.settings.AeronPath;
 import io.unidatum.exchange.cli.settings.BackupKeySettings;
@@ -324,7 +323,7 @@ public final class RestoreCommand extends DataCommand implements UsesRunningSett
             nodes.requireKey();
             final DatabaseRestore database = database(stored);
             requireRestorable(database);
-            final Path embedded = Distribution.binaries(new LocalDataFolder(data.dataDir()).binaries());
+            final Path embedded = new LocalDataFolder(data.dataDir()).binaries();
             report = new Rehearsal(scratch.toAbsolutePath().normalize(), postgres.server, out())
                     .run(nodes, database, embedded);
             out().print(report.text());
