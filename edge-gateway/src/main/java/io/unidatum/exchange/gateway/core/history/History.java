@@ -41,6 +41,12 @@ public final class History implements AutoCloseable {
     /** Stands for the account in the gateway's own queries, which have a share of the queue as a firm does. */
     public static final long GATEWAY = -1;
 
+    /**
+     * How long a lookup may wait for a thread. An older one would be too late for its command, and would make the
+     * lookups of the client's retries late as well.
+     */
+    static final Duration MAX_LOOKUP_DELAY = Duration.ofSeconds(5);
+
     /** A health probe must neither rest nor wait behind the gateway's other queries. */
     private static final Reader PROBES = new Reader(GATEWAY - 1, Lane.GATEWAY);
 
@@ -55,6 +61,7 @@ public final class History implements AutoCloseable {
     private static final Duration BRIEF_WAIT = Duration.ofMillis(500);
     private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final String UNAVAILABLE = "HISTORY_UNAVAILABLE";
+    private static final String TOO_MANY = "too many requests for old orders at once: try again";
 
     private final HikariDataSource dataSource;
     private final FairPool threads;
@@ -82,8 +89,7 @@ public final class History implements AutoCloseable {
             pool.maxLifetime(Duration.ofSeconds(30));
         }
         this.dataSource = pool.build();
-        this.threads = new FairPool(
-                "gateway-history", THREADS, MAX_WAITING, firmOf, "too many requests for old orders at once: try again");
+        this.threads = new FairPool("gateway-history", THREADS, MAX_WAITING, firmOf, TOO_MANY);
     }
 
     /**
@@ -327,7 +333,11 @@ public final class History implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> run(final Reader reader, final SqlQuery<T> query) {
+        final long staleNs = System.nanoTime() + MAX_LOOKUP_DELAY.toNanos();
         return threads.submit(reader.account(), reader.lane(), () -> {
+            if (reader.lane() == Lane.LOOKUPS && hasPassed(staleNs)) {
+                throw ApiError.unavailable("OVERLOADED", TOO_MANY);
+            }
             try (Connection connection = dataSource.getConnection()) {
                 return query.run(connection);
             }

@@ -295,6 +295,27 @@ class HistoryTest {
         assertThat(history.order(1001, 10, NOW).join()).isNotNull();
     }
 
+    @Test
+    void shouldDropLookupsThatHaveWaitedTooLongSoThatNewOnesAreInTime() throws InterruptedException {
+        final CompletableFuture<Boolean> gate = new CompletableFuture<>();
+        final CompletableFuture<Integer> stale;
+        try {
+            for (int thread = 0; thread < 2; thread++) {
+                history.lookUp(1001, NOW, connection -> asked.incrementAndGet() > 0 && gate.join());
+            }
+            await().until(() -> asked.get() == 2);
+            stale = history.lookUp(1001, NOW, connection -> asked.incrementAndGet());
+            Thread.sleep(History.MAX_LOOKUP_DELAY.toMillis() + 1);
+        } finally {
+            gate.complete(true);
+        }
+
+        assertThatThrownBy(stale::join).hasMessageContaining("OVERLOADED");
+        assertThat(history.lookUp(1001, NOW, connection -> asked.incrementAndGet())
+                        .join())
+                .isEqualTo(3);
+    }
+
     private static void moveLedgerTo(final long sequence) throws SQLException {
         try (Connection connection = postgres.connect(database);
                 Statement statement = connection.createStatement()) {
