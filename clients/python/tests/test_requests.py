@@ -87,6 +87,19 @@ class RequestTest(RelayedTest):
         closing = Client(self.enterContext(scripted(respond)))
         self.assert_fails("IN_DOUBT", lambda: bid(closing))
 
+    def test_stays_in_doubt_if_only_the_retry_of_a_payment_is_refused(self) -> None:
+        lost, refused = refusal(504, "IN_DOUBT"), refusal(422, "INSUFFICIENT_BALANCE")
+        replies: list[Reply] = []
+        payer = Client(self.enterContext(scripted(lambda _: replies.pop(0))))
+        for path, statuses, code in [
+            ("/api/v1/account/withdrawals", [lost, refused], "IN_DOUBT"),
+            ("/api/v1/account/transfers", [lost, refused], "IN_DOUBT"),
+            ("/api/v1/account/withdrawals", [refused], "INSUFFICIENT_BALANCE"),
+            ("/api/v1/orders", [lost, refused], "INSUFFICIENT_BALANCE"),
+        ]:
+            replies.extend(statuses)
+            self.assert_fails(code, partial(payer.request, "POST", path, {}))
+
     def test_recovers_from_a_sequence_that_went_back(self) -> None:
         self.relayed.sequence = 2**52
         order = bid(self.relayed)

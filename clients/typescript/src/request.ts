@@ -7,6 +7,8 @@ import { ExchangeError, EXPIRED, isSuperseded, STALE } from "./errors.ts";
 import { toJson } from "./values.ts";
 
 const MAX_ATTEMPTS = 12;
+/** A refusal leaves the key of these requests unused, so an earlier attempt that is delayed may still be executed. */
+const PAYMENT = /^\/api\/v1\/account\/(withdrawals|transfers)(\?|$)/;
 
 export const backOff = (attempt: number): number => (Math.min(100 * 2 ** attempt, 4000) * (1 + Math.random())) / 2;
 
@@ -145,7 +147,7 @@ export class Request {
   failure(last: ExchangeError): ExchangeError {
     let error = last;
     // These errors say nothing about an earlier attempt.
-    if (this.inDoubt && (last.transient || [401, 408].includes(last.status) || isSuperseded(last))) {
+    if (this.inDoubt && (PAYMENT.test(this.path) || last.transient || [401, 408].includes(last.status) || isSuperseded(last))) {
       error = new ExchangeError("IN_DOUBT", `${this.#advice} (${last.message})`, 504, last.requestId);
     } else if (this.#wasLate(last)) {
       error = new ExchangeError(EXPIRED, "this reached the exchange too late, and had no effect", 503, last.requestId);

@@ -64,6 +64,25 @@ describe("a request", () => {
     assert.deepEqual([repeated.order_id, await openOrders()], [found.order_id, [found.order_id]]);
   });
 
+  it("stays in doubt if only the retry of a payment is refused", async (test) => {
+    const statuses: number[] = [];
+    const payer = new Client({
+      url: await scripted(test, (_, response) => {
+        const status = statuses.shift()!;
+        sendJson(response, status, { error: { code: status === 504 ? "IN_DOUBT" : "INSUFFICIENT_BALANCE" } });
+      }),
+    });
+    for (const [path, replies, code] of [
+      ["/api/v1/account/withdrawals", [504, 422], "IN_DOUBT"],
+      ["/api/v1/account/transfers", [504, 422], "IN_DOUBT"],
+      ["/api/v1/account/withdrawals", [422], "INSUFFICIENT_BALANCE"],
+      ["/api/v1/orders", [504, 422], "INSUFFICIENT_BALANCE"],
+    ] as const) {
+      statuses.push(...replies);
+      await assert.rejects(payer.request("POST", path, {}), { code });
+    }
+  });
+
   it("is not sent after its signal was aborted or its client closed", async (test) => {
     let attempts = 0;
     const url = await scripted(test, (_, response) => {

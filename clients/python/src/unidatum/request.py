@@ -17,6 +17,9 @@ from .values import as_text, plain
 MAX_RETRY_SECONDS = 14.0
 MAX_ATTEMPTS = 12
 
+# A refusal leaves the key of these requests unused, so an earlier attempt that is delayed may still be executed.
+PAYMENTS = ("/api/v1/account/withdrawals", "/api/v1/account/transfers")
+
 
 def back_off(attempt: int) -> float:
     return min(0.1 * 2.0 ** min(attempt, 6), 4) * random.uniform(0.5, 1)
@@ -133,8 +136,9 @@ class Request:
     def failure(self, last: ExchangeError) -> ExchangeError:
         """Returns the error to raise after the last attempt."""
         error = last
+        is_payment = self.path.partition("?")[0] in PAYMENTS
         # These errors say nothing about an earlier attempt.
-        if self._in_doubt and (last.transient or last.status in (401, 408) or is_superseded(last)):
+        if self._in_doubt and (is_payment or last.transient or last.status in (401, 408) or is_superseded(last)):
             error = ExchangeError("IN_DOUBT", f"{self.advice} ({last.message})", 504, last.request_id)
             error.__cause__ = last
         elif self._was_late(last):

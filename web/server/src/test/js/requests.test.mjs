@@ -7,12 +7,12 @@ import { explain } from '../../../../trading/errors.js';
 const LOST = 0;
 
 /**
- * Posts an order to an exchange that responds with these statuses, repeating the last. Each attempt takes 3 s.
+ * Posts a request to an exchange that responds with these statuses, repeating the last. Each attempt takes 3 s.
  *
  * @param {import('node:test').TestContext} context
  * @param {number[]} statuses
  */
-async function outcomeOf({ mock }, statuses) {
+async function outcomeOf({ mock }, statuses, target = '/api/v1/orders') {
   /** @type {string[]} */
   const keys = [];
   mock.method(Date, 'now', () => 3_000 * keys.length);
@@ -31,7 +31,7 @@ async function outcomeOf({ mock }, statuses) {
   };
   mock.method(globalThis, 'fetch', respond);
   const api = new Api({ name: 'trader', headers: () => ({}) });
-  const outcome = await api.post('/api/v1/orders', {}).then(
+  const outcome = await api.post(target, {}).then(
     () => 'placed',
     (error) => error.code,
   );
@@ -56,6 +56,14 @@ for (const [statuses, expected] of OUTCOMES) {
     assert.equal(await outcomeOf(context, statuses), expected);
   });
 }
+
+test('a refused withdrawal stays in doubt after a lost attempt', async (context) => {
+  assert.equal(await outcomeOf(context, [LOST, 422], '/api/v1/account/withdrawals'), 'IN_DOUBT');
+});
+
+test('a withdrawal that is refused at once is not in doubt', async (context) => {
+  assert.equal(await outcomeOf(context, [422], '/api/v1/account/withdrawals'), 'HTTP_422');
+});
 
 test('every reject that the page can cause is explained by its code', () => {
   const onlyForPrograms =
