@@ -3,7 +3,6 @@ package io.unidatum.exchange.drills.probe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.unidatum.exchange.drills.exchange.ApiKey;
-import io.unidatum.exchange.driver.RestResponse;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,7 +18,7 @@ record Customer(RestApi api, ApiKey key) {
     private static final Duration SET_UP_PATIENCE = Duration.ofSeconds(15);
     private static final long POLL_MS = 400;
 
-    RestResponse post(final String path, final ObjectNode body, final String idempotencyKey)
+    RestApi.Answer post(final String path, final ObjectNode body, final String idempotencyKey)
             throws IOException, InterruptedException {
         return api.send(
                 new RestApi.Request(HttpMethod.POST, path, body.toString(), key, idempotencyKey), WRITE_PATIENCE);

@@ -42,7 +42,8 @@ final class LoginActivity implements Activity {
     @Override
     public void perform(final String id) throws IOException, InterruptedException {
         final ObjectNode credentials = RestApi.object().put("email", email).put("password", password);
-        final RestResponse response = api.send(request(HttpMethod.POST, "/people/session", credentials), PATIENCE);
+        final RestResponse response = api.send(request(HttpMethod.POST, "/people/session", credentials), PATIENCE)
+                .response();
         if (!response.text("account").equals(account)) {
             violations.add(id + ": " + response);
             throw new IOException(response.toString());

@@ -54,6 +54,9 @@ final class RestApi {
      */
     record Request(HttpMethod method, String path, String body, ApiKey key, String idempotencyKey) {}
 
+    /** The first final response to a request, and the number of attempts that had been started by then. */
+    record Answer(RestResponse response, int attempts) {}
+
     private record Attempt(int address, AsyncResult<RestResponse> result) {
         boolean isFinal() {
             return result.succeeded()
@@ -85,7 +88,7 @@ final class RestApi {
 
     /** Sends a request that must succeed, and returns the response's body. */
     JsonNode call(final Request request, final Duration patience) throws IOException, InterruptedException {
-        final RestResponse response = send(request, patience);
+        final RestResponse response = send(request, patience).response();
         if (response.status() / 100 != 2) {
             throw new IOException(request.path() + ": " + response);
         }
@@ -98,18 +101,19 @@ final class RestApi {
      * @param patience the time to wait for a response before the next address is tried.
      * @throws IOException if the outcome remains unknown.
      */
-    RestResponse send(final Request request, final Duration patience) throws IOException, InterruptedException {
+    Answer send(final Request request, final Duration patience) throws IOException, InterruptedException {
         final BlockingQueue<Attempt> completed = new LinkedBlockingQueue<>();
         final long deadlineNs = System.nanoTime() + RETRY_WINDOW.toNanos();
         long backOffMs = MIN_BACK_OFF_MS;
         String problem = "no response";
-        for (int next = preferred; System.nanoTime() - deadlineNs < 0; next++) {
-            start(request, next % addresses.size(), completed);
+        final int first = preferred;
+        for (int started = 0; System.nanoTime() - deadlineNs < 0; started++) {
+            start(request, (first + started) % addresses.size(), completed);
             Attempt attempt = completed.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
             while (attempt != null) {
                 if (attempt.isFinal()) {
                     preferred = attempt.address();
-                    return attempt.result().result();
+                    return new Answer(attempt.result().result(), started + 1);
                 }
                 problem = addresses.get(attempt.address()) + ": " + attempt.result();
                 attempt = completed.poll(backOffMs, TimeUnit.MILLISECONDS);

@@ -26,7 +26,7 @@ final class RestOrderActivity implements Activity {
         final ObjectNode order =
                 Trader.limit(Offer.SYMBOL, "buy", Offer.QUANTITY, Offer.PRICE).put("client_order_id", id);
         orders.onSent(id);
-        orders.onResponse(id, buyer.post("/orders", order, id));
+        orders.onResponse(id, buyer.post("/orders", order, id).response());
     }
 
     @Override

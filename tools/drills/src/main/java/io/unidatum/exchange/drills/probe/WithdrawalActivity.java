@@ -42,7 +42,12 @@ final class WithdrawalActivity implements Activity {
                 .put("address", address);
         addresses.add(address);
         requests.onSent(address);
-        final RestResponse response = customer.post(PATH, request, id);
+        final RestApi.Answer answer = customer.post(PATH, request, id);
+        final RestResponse response = answer.response();
+        // A refusal leaves the key unused, so it does not decide the outcome of the other attempts.
+        if (answer.attempts() > 1 && response.status() / 100 != 2) {
+            throw new IOException("one of " + answer.attempts() + " attempts was refused: " + response);
+        }
         requests.onResponse(address, response);
         customer.awaitStatus(PATH, "withdrawal_id", response.text("withdrawal_id"), "completed");
     }
