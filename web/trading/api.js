@@ -6,7 +6,7 @@ import { RequestError, request } from './request.js';
 import { t } from './texts.js';
 
 const ORDERS = '/api/v1/orders';
-const WITHDRAWALS = '/api/v1/account/withdrawals';
+const PAYMENTS = ['/api/v1/account/withdrawals', '/api/v1/account/transfers'];
 /** The exchange executes an order for this long after its timestamp. */
 const VALID_MS = 10_000;
 /** The exchange remembers a key for 25 s, so the last attempt must have expired by then. */
@@ -115,8 +115,8 @@ export class Api {
         const isShutOut = !isUntimely && (error.status === 401 || SHUT_OUT.includes(error.code));
         const isUnsettled = error.status === 0 || error.status >= 500 || BUSY.includes(error.status) || isShutOut;
         if (!isUntimely && !(inDoubt ? isUnsettled : error.status === 503)) {
-          // A refused withdrawal leaves its key unused, so the attempt before may still be executed.
-          throw inDoubt && path === WITHDRAWALS ? new RequestError(504, 'IN_DOUBT') : error;
+          // A refused payment leaves its key unused, so the attempt before may still be executed.
+          throw inDoubt && PAYMENTS.includes(path) ? new RequestError(504, 'IN_DOUBT') : error;
         }
         await new Promise((resolve) => setTimeout(resolve, pauseMs));
         // With its first time, a late cancel spares the orders placed after it.

@@ -57,9 +57,11 @@ for (const [statuses, expected] of OUTCOMES) {
   });
 }
 
-test('a refused withdrawal stays in doubt after a lost attempt', async (context) => {
-  assert.equal(await outcomeOf(context, [LOST, 422], '/api/v1/account/withdrawals'), 'IN_DOUBT');
-});
+for (const kind of ['withdrawals', 'transfers']) {
+  test(`refused ${kind} stay in doubt after a lost attempt`, async (context) => {
+    assert.equal(await outcomeOf(context, [LOST, 422], `/api/v1/account/${kind}`), 'IN_DOUBT');
+  });
+}
 
 test('a withdrawal that is refused at once is not in doubt', async (context) => {
   assert.equal(await outcomeOf(context, [422], '/api/v1/account/withdrawals'), 'HTTP_422');
