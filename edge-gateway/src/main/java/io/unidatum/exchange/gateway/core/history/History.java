@@ -336,7 +336,7 @@ public final class History implements AutoCloseable {
         final long staleNs = System.nanoTime() + MAX_LOOKUP_DELAY.toNanos();
         return threads.submit(reader.account(), reader.lane(), () -> {
             if (reader.lane() == Lane.LOOKUPS && hasPassed(staleNs)) {
-                throw ApiError.unavailable("OVERLOADED", TOO_MANY);
+                throw ApiError.unavailable(UNAVAILABLE, TOO_MANY);
             }
             try (Connection connection = dataSource.getConnection()) {
                 return query.run(connection);

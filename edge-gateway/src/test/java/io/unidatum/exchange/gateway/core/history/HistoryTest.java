@@ -310,7 +310,7 @@ class HistoryTest {
             gate.complete(true);
         }
 
-        assertThatThrownBy(stale::join).hasMessageContaining("OVERLOADED");
+        assertThatThrownBy(stale::join).hasMessageContaining("HISTORY_UNAVAILABLE");
         assertThat(history.lookUp(1001, NOW, connection -> asked.incrementAndGet())
                         .join())
                 .isEqualTo(3);
